@@ -519,3 +519,12 @@ func (s *Schedule) Describe() string {
 	}
 	return text
 }
+
+// KeysOf returns the set of the keys of the jobs.
+func KeysOf(jobs []JobSpec) map[JobKey]bool {
+	keys := make(map[JobKey]bool, len(jobs))
+	for i := range jobs {
+		keys[jobs[i].Key()] = true
+	}
+	return keys
+}

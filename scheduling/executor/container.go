@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // podmanSettings are the variables of the agent that podman sees, beside those that every process has.
@@ -15,7 +16,7 @@ var podmanSettings = []string{"CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF", "CON
 // container's: none of them steers podman.
 func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 	c := task.Container
-	req.Container = &proc.Container{
+	req.Container = &podman.Container{
 		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull, PullEnv: e.cfg.PullEnv,
 		Entrypoint: task.Command, Args: task.Args, Env: req.Env, Dir: task.Dir,
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 func itemsFileOf(env []string) string {
@@ -82,7 +83,7 @@ func TestANewAgentKeepsOnlyTheItemFilesOfItsAttempts(t *testing.T) {
 }
 
 func TestAContainerGetsItsItemsAsAVolume(t *testing.T) {
-	req := proc.StartRequest{ID: "a", Container: &proc.Container{}}
+	req := proc.StartRequest{ID: "a", Container: &podman.Container{}}
 	if err := newItemFiles(t.TempDir(), "n1").give(&req, "[]"); err != nil {
 		t.Fatal(err)
 	}

@@ -211,7 +211,7 @@ func nodeNames() source {
 // nodeValues completes a property of the nodes on the first page of their list.
 func nodeValues(values func(*api.Node) []string) source {
 	return fromCluster(func(ctx context.Context, c *completion) (all []string) {
-		list, _ := c.client.Nodes(ctx, api.Page{PerPage: app.PageSize}, api.Read{})
+		list, _ := c.client.Nodes(ctx, api.Page{PerPage: api.BulkPageSize}, api.Read{})
 		for i := range list.Items {
 			all = append(all, values(&list.Items[i])...)
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -102,7 +102,7 @@ func argumentError(cmd *cobra.Command, args []string, err error) error {
 	case !strings.Contains(cmd.Use, " ") && len(args) > 0:
 		return fmt.Errorf("%q takes no arguments, but got %q", cmd.CommandPath(), args[0])
 	case cmd.HasParent():
-		return fmt.Errorf("expected \"%s %s\", but got %s", cmd.Parent().CommandPath(), cmd.Use, jobfile.Count(len(args), "argument"))
+		return fmt.Errorf("expected \"%s %s\", but got %s", cmd.Parent().CommandPath(), cmd.Use, render.Count(len(args), "argument"))
 	default:
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -121,8 +122,8 @@ func TestPodman(t *testing.T) {
 func TestPodmanForTheJobUser(t *testing.T) {
 	m := &machine{system: healthy(), cfg: config.Config{JobUser: "rota"}}
 	m.lookPath = func(string) (string, error) { return "/usr/bin/podman", nil }
-	m.rootlessProblems = func(user string) []proc.RootlessProblem {
-		return []proc.RootlessProblem{{Text: user + " has no home", Fix: "usermod"}}
+	m.rootlessProblems = func(user string) []podman.Problem {
+		return []podman.Problem{{Text: user + " has no home", Fix: "usermod"}}
 	}
 	if found := checkPodman(t.Context(), m); len(found) != 2 || found[1].Result != Warn || found[1].Cure != "usermod" || !strings.Contains(found[1].Text, "rota has no home") {
 		t.Errorf("findings: %+v", found)

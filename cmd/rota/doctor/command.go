@@ -76,18 +76,11 @@ func run(ctx context.Context, out io.Writer, asJSON bool, file string, sys syste
 	}
 	fails, warnings := count(all, Fail), count(all, Warn)
 	if fails > 0 {
-		return fmt.Errorf("%w: %s, %s", ErrFailed, many(fails, "failure"), many(warnings, "warning"))
+		return fmt.Errorf("%w: %s, %s", ErrFailed, render.Count(fails, "failure"), render.Count(warnings, "warning"))
 	}
 	if asJSON {
 		return nil
 	}
-	_, err = fmt.Fprintf(out, "\nNo check failed; %s.\n", many(warnings, "warning"))
+	_, err = fmt.Fprintf(out, "\nNo check failed; %s.\n", render.Count(warnings, "warning"))
 	return err
-}
-
-func many(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

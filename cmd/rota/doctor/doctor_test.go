@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -35,7 +36,7 @@ func healthy() system {
 	s.sync = func(context.Context, string, int) (time.Duration, error) { return time.Millisecond, nil }
 	s.controllers = func() ([]string, bool, error) { return []string{"cpu", "memory", "pids"}, false, nil }
 	s.namespaces = func(context.Context) error { return nil }
-	s.rootlessProblems = func(string) []proc.RootlessProblem { return nil }
+	s.rootlessProblems = func(string) []podman.Problem { return nil }
 	s.service = func(context.Context) (map[string]string, error) { return nil, nil }
 	return s
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // checkPodman reports whether tasks of the podman driver are placed here, and whether those without a user can start.
@@ -35,6 +36,6 @@ func (m *machine) checkRootless() (found []Finding) {
 	return found
 }
 
-func rootlessProblems(user string) []proc.RootlessProblem {
+func rootlessProblems(user string) []podman.Problem {
 	return proc.RootlessProblems(user, os.Getenv("PATH"))
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
@@ -38,7 +39,7 @@ type system struct {
 	// tryStart asks the running agent for a trial start.
 	tryStart func(ctx context.Context, dataDir string) (problem string, err error)
 	// rootlessProblems lists what a user lacks for rootless podman.
-	rootlessProblems func(user string) []proc.RootlessProblem
+	rootlessProblems func(user string) []podman.Problem
 	// service returns properties of the service of the packages; nil if there is none.
 	service func(context.Context) (map[string]string, error)
 }

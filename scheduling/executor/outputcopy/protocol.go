@@ -1,13 +1,12 @@
 package outputcopy
 
 import (
-	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -25,29 +24,15 @@ const (
 const maxFileName = 255
 
 // Name identifies the output of one attempt.
-type Name struct {
-	model.AttemptRef
-	// RunIndex is the CreateIndex of the run. It distinguishes runs that reuse an idempotency key, and therefore an ID.
-	RunIndex uint64 `json:"run_index"`
-}
+type Name outputfs.Attempt
 
 // String returns the name as it is used for a directory or an object.
-func (n Name) String() string {
-	return fmt.Sprintf("%s.%d.%d.%d.%s", n.RunID, n.RunIndex, n.Shard, n.Attempt, n.Task)
-}
+func (n Name) String() string { return outputfs.Attempt(n).Name() }
 
 // ParseName is the inverse of [Name.String].
-func ParseName(text string) (n Name, ok bool) {
-	parts := strings.SplitN(text, ".", 5)
-	if len(parts) != 5 {
-		return n, false
-	}
-	n.RunID, n.Task = parts[0], parts[4]
-	var errs [3]error
-	n.RunIndex, errs[0] = strconv.ParseUint(parts[1], 10, 64)
-	n.Shard, errs[1] = strconv.Atoi(parts[2])
-	n.Attempt, errs[2] = strconv.Atoi(parts[3])
-	return n, errors.Join(errs[:]...) == nil && n.valid() && n.String() == text
+func ParseName(text string) (Name, bool) {
+	a, ok := outputfs.ParseName(text)
+	return Name(a), ok && Name(a).valid()
 }
 
 // valid reports whether the name is safe as an element of a path.

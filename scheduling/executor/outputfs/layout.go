@@ -30,14 +30,33 @@ const (
 type Attempt struct {
 	model.AttemptRef
 	// RunIndex is the CreateIndex of the run. It distinguishes runs that reuse an idempotency key, and therefore an ID.
-	RunIndex uint64
+	RunIndex uint64 `json:"run_index"`
+}
+
+// Name returns the name of the attempt's directory, which is also that of its copies: RUN.INDEX.SHARD.ATTEMPT.TASK.
+func (a Attempt) Name() string {
+	return fmt.Sprintf("%s.%d.%d.%d.%s", a.RunID, a.RunIndex, a.Shard, a.Attempt, a.Task)
+}
+
+// ParseName is the inverse of [Attempt.Name].
+func ParseName(name string) (a Attempt, ok bool) {
+	fields := strings.SplitN(name, ".", 5)
+	if len(fields) != 5 {
+		return Attempt{}, false
+	}
+	// An invalid number does not survive the comparison below.
+	a.RunID, a.Task = fields[0], fields[4]
+	a.RunIndex, _ = strconv.ParseUint(fields[1], 10, 64)
+	a.Shard, _ = strconv.Atoi(fields[2])
+	a.Attempt, _ = strconv.Atoi(fields[3])
+	return a, a.Name() == name
 }
 
 // Dir returns the path for new output: ROOT/BUCKET/RUN.INDEX.SHARD.ATTEMPT.TASK. The bucket depends only on the ID of
 // the run, so the output can be found without its index by listing one directory.
 func (a Attempt) Dir(root string) string {
 	bucket := bucketName(crc32.ChecksumIEEE([]byte(a.RunID)) % buckets)
-	return filepath.Join(root, bucket, fmt.Sprintf("%s.%d.%d.%d.%s", a.RunID, a.RunIndex, a.Shard, a.Attempt, a.Task))
+	return filepath.Join(root, bucket, a.Name())
 }
 
 // NestedDir returns the path that earlier versions use: ROOT/RUN.INDEX/TASK/SHARD/ATTEMPT.
@@ -72,16 +91,8 @@ func ParseDir(root, dir string) (a Attempt, ok bool) {
 	case nestedDepth:
 		name = strings.Join([]string{parts[0], parts[2], parts[3], parts[1]}, ".")
 	}
-	fields := strings.SplitN(name, ".", 5)
-	if len(fields) != 5 {
-		return Attempt{}, false
-	}
-	// An invalid number does not survive the comparison below.
-	a.RunID, a.Task = fields[0], fields[4]
-	a.RunIndex, _ = strconv.ParseUint(fields[1], 10, 64)
-	a.Shard, _ = strconv.Atoi(fields[2])
-	a.Attempt, _ = strconv.Atoi(fields[3])
-	return a, a.Dir(root) == dir || a.NestedDir(root) == dir
+	a, ok = ParseName(name)
+	return a, ok && (a.Dir(root) == dir || a.NestedDir(root) == dir)
 }
 
 // ModifiedSince yields the attempts whose pack or directory was modified at or after a time. It may yield an attempt

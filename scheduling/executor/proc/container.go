@@ -13,9 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
-// Container is what a StartRequest has podman run, see package podman.
-type Container = podman.Container
-
 // Podman is the program that runs containers.
 const Podman = "podman"
 
@@ -72,19 +69,16 @@ func (r *Result) addContainerFailure(text string) {
 	r.ExitResult, r.Error = model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, text
 }
 
-// RootlessProblem is a reason why a user cannot run all containers.
-type RootlessProblem = podman.Problem
-
 // RootlessProblems lists what a user (see StartRequest) lacks for rootless podman with the given PATH. It returns
 // nothing for an unknown user; see CheckUser.
-func RootlessProblems(user, path string) []RootlessProblem {
+func RootlessProblems(user, path string) []podman.Problem {
 	id, err := findUser(user, newNSS().user)
 	if err != nil {
 		return nil
 	}
 	host, account := podman.ThisHost(path), podman.Account{Name: id.name, Home: id.home, UID: id.uid}
 	problems := host.Problems(account)
-	if p := host.DNSProblem(account); p != nil && !slices.ContainsFunc(problems, func(other RootlessProblem) bool { return other.Fix == p.Fix }) {
+	if p := host.DNSProblem(account); p != nil && !slices.ContainsFunc(problems, func(other podman.Problem) bool { return other.Fix == p.Fix }) {
 		problems = append(problems, *p)
 	}
 	return problems

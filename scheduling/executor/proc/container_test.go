@@ -16,6 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman/podmantest"
 )
 
@@ -38,7 +39,7 @@ func newContainers(t *testing.T, uid int) containers {
 func inContainer(id, script string, env []string) StartRequest {
 	return StartRequest{
 		ID: id, Argv: []string{Podman}, Env: append([]string{"PATH=" + defaultPath}, env...),
-		Container: &Container{Image: podmantest.Image, Pull: "never", Network: "none", Entrypoint: "sh", Args: []string{"-c", script}},
+		Container: &podman.Container{Image: podmantest.Image, Pull: "never", Network: "none", Entrypoint: "sh", Args: []string{"-c", script}},
 	}
 }
 

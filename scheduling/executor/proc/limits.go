@@ -11,12 +11,9 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
-// Capabilities are what this host can limit and track, see package cgroup.
-type Capabilities = cgroup.Capabilities
-
 // Capabilities says what this host can limit and track. It does not change
 // during the life of a Manager.
-func (m *Manager) Capabilities() Capabilities { return m.groups.Capabilities() }
+func (m *Manager) Capabilities() cgroup.Capabilities { return m.groups.Capabilities() }
 
 // limits of a request, as the package that enforces them takes them.
 func (r *StartRequest) limits() cgroup.Limits {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // Defaults of a StartRequest and of Options.
@@ -91,7 +92,7 @@ type StartRequest struct {
 	PrivateTmp bool `json:"private_tmp,omitempty"`
 	// Container, if set, is what to run. Argv, Env and User are then podman's. A host without control groups
 	// makes it a start failure.
-	Container *Container `json:"container,omitempty"`
+	Container *podman.Container `json:"container,omitempty"`
 	// CPU is a hard limit in cores for everything of the attempt together: 0.5
 	// is half of one. Memory is in bytes, and cannot be exceeded by swapping.
 	// Pids is how many processes and threads there may be at a time. 0 means no

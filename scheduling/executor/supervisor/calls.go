@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // endSlack is what an answer to "end" may take longer than the end itself, whose
@@ -52,7 +53,7 @@ func (c *Client) Start(ctx context.Context, req proc.StartRequest) error {
 // checkText refuses what JSON would change on the way. Of a variable it shows the name alone: the value
 // may be a secret.
 func checkText(req proc.StartRequest) error {
-	c := cmp.Or(req.Container, &proc.Container{})
+	c := cmp.Or(req.Container, &podman.Container{})
 	for _, text := range slices.Concat([]string{req.ID, req.Dir, req.OutputDir, c.Entrypoint, c.Dir}, req.Argv, c.Args, c.Volumes) {
 		if !utf8.ValidString(text) {
 			return fmt.Errorf("%w: attempt %q: %q is not UTF-8", proc.ErrInvalid, req.ID, text)

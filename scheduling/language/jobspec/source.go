@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Limits of the input to one call.
@@ -43,7 +44,7 @@ func NewSource(name string, content []byte) Source {
 
 // ReadFiles reads job files in the order of paths. A path is a file, a directory, or "-" for standard input, which may
 // appear once. A directory stands for the *.hcl files directly in it, sorted by name, except hidden files. Errors wrap
-// ErrTooLarge, ErrTooManyFiles, ErrNoFiles or an error of the file system.
+// model.ErrTooLarge, ErrTooManyFiles, ErrNoFiles or an error of the file system.
 func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
 	files, err := expand(paths)
 	if err != nil {
@@ -61,7 +62,7 @@ func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
 			return nil, err
 		}
 		if total += len(src.Bytes); total > MaxTotalBytes {
-			return nil, fmt.Errorf("the job files together are %w: use at most %d bytes in one call", ErrTooLarge, MaxTotalBytes)
+			return nil, fmt.Errorf("the job files together are %w: use at most %d bytes in one call", model.ErrTooLarge, MaxTotalBytes)
 		}
 		sources = append(sources, src)
 	}
@@ -137,7 +138,7 @@ func readBounded(name string, r io.Reader, limit int) (Source, error) {
 		return Source{}, fmt.Errorf("job file %s: %w", name, err)
 	}
 	if len(text) > limit {
-		return Source{}, fmt.Errorf("job file %s is %w: use at most %d bytes, or several files", name, ErrTooLarge, limit)
+		return Source{}, fmt.Errorf("job file %s is %w: use at most %d bytes, or several files", name, model.ErrTooLarge, limit)
 	}
 	return NewSource(name, text), nil
 }

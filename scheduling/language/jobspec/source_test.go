@@ -12,6 +12,8 @@ import (
 	"testing/iotest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func write(t *testing.T, path, text string) string {
@@ -64,11 +66,11 @@ func TestReadFilesRefuses(t *testing.T) {
 		"missing":      {[]string{filepath.Join(dir, "no.hcl")}, nil, fs.ErrNotExist},
 		"empty folder": {[]string{dir}, nil, ErrNoFiles},
 		"nothing":      {nil, nil, ErrNoFiles},
-		"large file":   {[]string{large}, nil, ErrTooLarge},
-		"large stdin":  {[]string{"-"}, strings.NewReader(strings.Repeat("x", MaxSourceBytes+1)), ErrTooLarge},
+		"large file":   {[]string{large}, nil, model.ErrTooLarge},
+		"large stdin":  {[]string{"-"}, strings.NewReader(strings.Repeat("x", MaxSourceBytes+1)), model.ErrTooLarge},
 		"broken stdin": {[]string{"-"}, iotest.ErrReader(broken), broken},
 		"many files":   {[]string{crowded}, nil, ErrTooManyFiles},
-		"large total":  {repeat(full, MaxTotalBytes/MaxFileBytes+1), nil, ErrTooLarge},
+		"large total":  {repeat(full, MaxTotalBytes/MaxFileBytes+1), nil, model.ErrTooLarge},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got, err := ReadFiles(c.paths, c.stdin); got != nil || !errors.Is(err, c.want) {

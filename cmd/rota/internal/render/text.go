@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"strings"
 	"unicode"
 
@@ -46,4 +47,12 @@ func Clean(text string) string {
 			return r
 		}
 	}, text)
+}
+
+// Count returns a number with a noun that has a regular plural, such as "1 job" or "2 jobs".
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
 }

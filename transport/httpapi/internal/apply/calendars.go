@@ -53,7 +53,7 @@ func dependents(v *fsm.View, put *api.PutJobs) (found []*model.JobVersion) {
 	if len(put.Calendars) == 0 {
 		return nil
 	}
-	have := keysOf(put.Jobs)
+	have := model.KeysOf(put.Jobs)
 	for i := range put.Calendars {
 		c := &put.Calendars[i]
 		if old := v.Calendar(c.Key()); old == nil || bytes.Equal(model.Marshal(old), model.Marshal(c)) {
@@ -84,7 +84,7 @@ func declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJobs, result
 	if len(real) > 0 {
 		found = append(found, "shadow mode applies only to new jobs; these jobs are already active, and keep running: "+respond.Few(real))
 	}
-	have := sync.OnceValue(func() map[model.JobKey]bool { return keysOf(put.Jobs) })
+	have := sync.OnceValue(func() map[model.JobKey]bool { return model.KeysOf(put.Jobs) })
 	for _, r := range results.Declared {
 		if r.Kind == model.DeclaredDefaults && r.Changed && hasOthers(v, r.Namespace, have()) {
 			found = append(found, fmt.Sprintf("%s: its jobs that are not in these files keep their values until they are applied again", r))
@@ -116,12 +116,4 @@ func hasOthers(v *fsm.View, namespace string, have map[model.JobKey]bool) bool {
 		}
 	}
 	return false
-}
-
-func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
-	keys := make(map[model.JobKey]bool, len(jobs))
-	for i := range jobs {
-		keys[jobs[i].Key()] = true
-	}
-	return keys
 }

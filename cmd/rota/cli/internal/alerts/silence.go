@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -114,7 +113,7 @@ func matchingJobs(cmd *cobra.Command, client *api.Client, scope model.SilenceSco
 	case *list.Total == 0:
 		return []string{"No job has these labels now: check --label and --namespace."}
 	}
-	return []string{fmt.Sprintf("It covers %s now.", jobfile.Count(*list.Total, "job"))}
+	return []string{fmt.Sprintf("It covers %s now.", render.Count(*list.Total, "job"))}
 }
 
 func listSilencesCommand(a *app.App) *cobra.Command {

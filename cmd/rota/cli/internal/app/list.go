@@ -12,11 +12,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// PageSize is how many items are fetched at a time.
-const PageSize = api.BulkPageSize
-
-// ArchivePageSize replaces PageSize if the number of items is limited, so that the list includes the archive.
-const ArchivePageSize = PageSize - 1
+// ArchivePageSize replaces api.BulkPageSize if the number of items is limited, so that the list includes the archive.
+const ArchivePageSize = api.BulkPageSize - 1
 
 // Listing is what a command that lists something asks for and prints.
 type Listing[T any] struct {
@@ -70,7 +67,7 @@ func Collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.L
 // EachPage is like Collect, but passes the items to take instead of returning them.
 func EachPage[T any](limit int, fetch func(api.Page) (api.List[T], error), take func([]T) error) (api.List[T], error) {
 	var all api.List[T]
-	for page, taken := (api.Page{PerPage: PageSize}), 0; ; {
+	for page, taken := (api.Page{PerPage: api.BulkPageSize}), 0; ; {
 		if limit > 0 {
 			page.PerPage = min(ArchivePageSize, limit-taken)
 		}

@@ -19,9 +19,9 @@ func TestCollect(t *testing.T) {
 		want  api.List[int]
 		asked []int
 	}{
-		{0, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{PageSize, PageSize, PageSize}},
+		{0, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{api.BulkPageSize, api.BulkPageSize, api.BulkPageSize}},
 		{3, api.List[int]{Items: []int{1, 2, 3}, NextPageToken: "c", Index: 9}, []int{3, 1}},
-		{PageSize + 1, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{ArchivePageSize, PageSize - 1, PageSize - 2}},
+		{api.BulkPageSize + 1, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{ArchivePageSize, api.BulkPageSize - 1, api.BulkPageSize - 2}},
 	}
 	for _, tt := range tests {
 		var asked []int

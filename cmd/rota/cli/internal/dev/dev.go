@@ -13,7 +13,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -161,7 +160,7 @@ func (s *session) apply(ctx context.Context, stop context.CancelCauseFunc) error
 		if err != nil {
 			return err
 		}
-		s.send(ctx, update{notice: jobfile.Count(len(results), "job") + " applied."})
+		s.send(ctx, update{notice: render.Count(len(results), "job") + " applied."})
 	} else {
 		s.send(ctx, update{notice: "There are no jobs yet: pass job files or --demo to rota dev, or use rota apply."})
 	}

@@ -123,7 +123,7 @@ func (f *File) report(diags hcl.Diagnostics) error {
 		}
 	}
 	if diags.HasErrors() {
-		return Bad(fmt.Errorf("the job files have %s; nothing was changed", Count(len(diags.Errs()), "error")))
+		return Bad(fmt.Errorf("the job files have %s; nothing was changed", render.Count(len(diags.Errs()), "error")))
 	}
 	return nil
 }
@@ -176,12 +176,4 @@ func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, 
 		return nil, Bad(err)
 	}
 	return file, nil
-}
-
-// Count writes "1 job", "2 jobs".
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }

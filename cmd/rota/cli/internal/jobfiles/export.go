@@ -12,7 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/export"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobprint"
@@ -130,5 +129,5 @@ func writeExport(a *app.App, cmd *cobra.Command, content *export.Content, dir st
 	written := struct {
 		Files []string `json:"files"`
 	}{files}
-	return a.Say(cmd, written, `Wrote %s to %s. "rota plan --recursive" compares them with the cluster.`, jobfile.Count(len(files), "file"), render.Clean(dir))
+	return a.Say(cmd, written, `Wrote %s to %s. "rota plan --recursive" compares them with the cluster.`, render.Count(len(files), "file"), render.Clean(dir))
 }

@@ -67,7 +67,7 @@ func formatAll(sources []jobspec.Source, stderr io.Writer) ([][]byte, error) {
 		}
 	}
 	if bad > 0 {
-		return nil, jobfile.Bad(fmt.Errorf("%s could not be parsed; nothing was changed", jobfile.Count(bad, "file")))
+		return nil, jobfile.Bad(fmt.Errorf("%s could not be parsed; nothing was changed", render.Count(bad, "file")))
 	}
 	return formatted, nil
 }
@@ -84,7 +84,7 @@ func checkFormat(out io.Writer, sources []jobspec.Source, formatted [][]byte) er
 		}
 	}
 	if changed > 0 {
-		return fmt.Errorf("not formatted: %s would change; \"rota fmt\" without --check rewrites them", jobfile.Count(changed, "file"))
+		return fmt.Errorf("not formatted: %s would change; \"rota fmt\" without --check rewrites them", render.Count(changed, "file"))
 	}
 	return nil
 }

@@ -173,16 +173,16 @@ func imported(a *app.App, cmd *cobra.Command, f *importFlags, result *model.Impo
 	var err error
 	switch {
 	case f.apply && (result.Jobs == 0 || !result.Complete && !f.partial):
-		return fmt.Errorf("nothing was applied, because the conversion is incomplete: import to a file and edit it, or apply the %s as they are with --partial", jobfile.Count(result.Jobs, "job"))
+		return fmt.Errorf("nothing was applied, because the conversion is incomplete: import to a file and edit it, or apply the %s as they are with --partial", render.Count(result.Jobs, "job"))
 	case f.apply:
 		err = applyImported(a, cmd, result, f.shadow)
 	case f.out != "":
-		err = a.Say(cmd, result, "Wrote %s to %s.", jobfile.Count(result.Jobs, "job"), render.Clean(f.out))
+		err = a.Say(cmd, result, "Wrote %s to %s.", render.Count(result.Jobs, "job"), render.Clean(f.out))
 	default:
 		err = printImported(a, cmd, result)
 	}
 	if err == nil && !result.Complete {
-		return fmt.Errorf("the conversion is incomplete: see the %s above, and the comments in the jobs", jobfile.Count(len(result.Notes), "line"))
+		return fmt.Errorf("the conversion is incomplete: see the %s above, and the comments in the jobs", render.Count(len(result.Notes), "line"))
 	}
 	return err
 }
@@ -214,7 +214,7 @@ func applyImported(a *app.App, cmd *cobra.Command, result *model.Imported, shado
 	if err := a.UseContext(cmd); err != nil { // for the namespace
 		return err
 	}
-	progress, stop := app.StartProgress(cmd, "Checking "+jobfile.Count(result.Jobs, "job"))
+	progress, stop := app.StartProgress(cmd, "Checking "+render.Count(result.Jobs, "job"))
 	defer stop()
 	var sources []jobspec.Source
 	for i, part := range result.Parts {
@@ -225,7 +225,7 @@ func applyImported(a *app.App, cmd *cobra.Command, result *model.Imported, shado
 		return err
 	}
 	file.Shadow = shadow
-	progress.Set("Applying %s", jobfile.Count(result.Jobs, "job"))
+	progress.Set("Applying %s", render.Count(result.Jobs, "job"))
 	return a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 		return apply(a, cmd, client, file, &applyFlags{})
 	})(cmd, nil)

@@ -127,7 +127,7 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 // in which the files have no job, because its jobs probably come from other files.
 func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
 	keys, err := jobKeys(ctx, client, namespace)
-	keep, covered, others := keysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
+	keep, covered, others := model.KeysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
 	byName := map[string]model.JobKey{}
 	for i := range wanted {
 		byName[wanted[i].Name] = wanted[i].Key()
@@ -150,14 +150,6 @@ func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []mod
 		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(twins))
 	}
 	return err
-}
-
-func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
-	keys := make(map[model.JobKey]bool, len(jobs))
-	for i := range jobs {
-		keys[jobs[i].Key()] = true
-	}
-	return keys
 }
 
 // send applies a request or makes a dry run of it. The warnings of the response include the consequences of the prune.

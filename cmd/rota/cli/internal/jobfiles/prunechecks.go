@@ -85,7 +85,7 @@ func (s *surplus) keepUsed(ctx context.Context, client *api.Client, applied []mo
 	if err != nil {
 		return err
 	}
-	known, namespaces := keysOf(applied), map[string]bool{}
+	known, namespaces := model.KeysOf(applied), map[string]bool{}
 	for _, key := range s.jobs {
 		known[key] = true
 	}

@@ -38,15 +38,15 @@ including secrets.`,
 					fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
 				}
 			}
-			checked := jobfile.Count(len(file.Jobs), "job")
+			checked := render.Count(len(file.Jobs), "job")
 			if len(file.Receivers) > 0 {
-				checked += ", " + jobfile.Count(len(file.Receivers), "receiver")
+				checked += ", " + render.Count(len(file.Receivers), "receiver")
 			}
 			if n := len(file.Calendars()); n > 0 {
-				checked += ", " + jobfile.Count(n, "calendar")
+				checked += ", " + render.Count(n, "calendar")
 			}
 			if n := len(file.Body().Apps); n > 0 {
-				checked += ", " + jobfile.Count(n, "executor app")
+				checked += ", " + render.Count(n, "executor app")
 			}
 			return a.Say(cmd, file.Body(), "%s: no errors.", checked)
 		},
@@ -87,7 +87,7 @@ func waitHint(jobs []model.JobSpec) string {
 	hint := first + `, and is killed if that node loses contact with the cluster for 10 minutes. ` +
 		`Set on_node_loss = "wait" to let it finish, or "restart" to keep the default and hide this hint.`
 	if count > 1 {
-		hint += " The same applies to " + jobfile.Count(count-1, "other task") + "."
+		hint += " The same applies to " + render.Count(count-1, "other task") + "."
 	}
 	return hint
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -38,9 +38,9 @@ func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.P
 	if err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("Paused %s (%s): they will start no more runs automatically.", jobfile.Count(change.Changed, "job"), scope)}
+	lines := []string{fmt.Sprintf("Paused %s (%s): they will start no more runs automatically.", render.Count(change.Changed, "job"), scope)}
 	if change.Changed == 0 && change.Unchanged > 0 {
-		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, jobfile.Count(change.Unchanged, "job"))
+		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, render.Count(change.Unchanged, "job"))
 	} else if change.Changed+change.Held == 0 && scope.Namespace == "" && len(scope.Labels) == 0 {
 		lines[0] = fmt.Sprintf("There are no jobs to pause. The pause %s is active, and affects jobs that are applied or restored later.", scope)
 	} else if change.Changed+change.Held == 0 {
@@ -61,16 +61,16 @@ func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.P
 	}
 	if change.Skipped > 0 {
 		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused --since TIME".`,
-			jobfile.Count(change.Skipped, "run"), a.FormatTime(change.SkippedFrom)))
+			render.Count(change.Skipped, "run"), a.FormatTime(change.SkippedFrom)))
 	}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf("Already paused, and not changed: %s.", jobfile.Count(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf("Already paused, and not changed: %s.", render.Count(change.Held, "job")))
 	}
 	if change.Waiting > 0 {
-		lines = append(lines, fmt.Sprintf("Waiting for the resume: %s.", jobfile.Count(change.Waiting, "run")))
+		lines = append(lines, fmt.Sprintf("Waiting for the resume: %s.", render.Count(change.Waiting, "run")))
 	}
 	if change.Active > 0 {
-		lines = append(lines, fmt.Sprintf(`Continuing, because they have started or were started by hand: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
+		lines = append(lines, fmt.Sprintf(`Continuing, because they have started or were started by hand: %s, see "rota top".`, render.Count(change.Active, "run")))
 	}
 	return a.SayLines(cmd, change, append(lines, advice+scope.String()))
 }
@@ -80,9 +80,9 @@ func resumeMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.
 	if err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("Resumed %s.", jobfile.Count(change.Changed, "job"))}
+	lines := []string{fmt.Sprintf("Resumed %s.", render.Count(change.Changed, "job"))}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs -A --state paused".`, jobfile.Count(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs -A --state paused".`, render.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
 		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.%s", p.PauseScope, model.By(p.By), a.FormatTime(p.At), describeTerms(a, &p)))

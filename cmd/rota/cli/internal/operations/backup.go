@@ -13,7 +13,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm"
@@ -202,19 +201,19 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", jobfile.Count(r.Jobs, "job"), jobfile.Count(r.Runs, "run"), a.FormatTime(r.CreatedAt))
+			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", render.Count(r.Jobs, "job"), render.Count(r.Runs, "run"), a.FormatTime(r.CreatedAt))
 			if r.Ended > 0 {
-				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", jobfile.Count(r.Ended, "run"))
+				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", render.Count(r.Ended, "run"))
 			}
 			if r.Jobs > 0 {
 				text += " " + queuedTimesNote(opt)
 			}
 			if r.RestoredTokens > 0 {
-				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", jobfile.Count(r.RestoredTokens, "token"))
+				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))
 			}
 			if r.Tokens > 0 {
 				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.",
-					jobfile.Count(r.Tokens, "token"))
+					render.Count(r.Tokens, "token"))
 			}
 			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)

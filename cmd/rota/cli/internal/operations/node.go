@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -111,7 +110,7 @@ func setNodeStatus(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 		app.Warn(cmd.ErrOrStderr(), quorumWarnings(&node))
 	}
 	if held := node.Running + node.Armed; held > 0 && node.SetStatus != model.NodeReady {
-		return a.Say(cmd, node, "Node %s is %s, and still has %s.", node.Name, node.SetStatus, jobfile.Count(held, "attempt"))
+		return a.Say(cmd, node, "Node %s is %s, and still has %s.", node.Name, node.SetStatus, render.Count(held, "attempt"))
 	}
 	if node.WorkspaceRuns > 0 {
 		return a.Say(cmd, node, "Node %s is %s; active runs that still need their workspace there: %d.", node.Name, node.SetStatus, node.WorkspaceRuns)
@@ -157,7 +156,7 @@ func waitEmpty(cmd *cobra.Command, client *api.Client, node api.Node) (api.Node,
 	progress, stop := app.StartProgress(cmd, drainProgress(&node))
 	defer stop()
 	var after uint64
-	heard, page := time.Now(), api.Page{PerPage: app.PageSize}
+	heard, page := time.Now(), api.Page{PerPage: api.BulkPageSize}
 	votesEnd := time.Now().Add(votesWait)
 	for node.Running+node.Armed+node.WorkspaceRuns > 0 || node.CopyingOutput || node.AwaitingVotes && time.Now().Before(votesEnd) {
 		if node.Running+node.Armed+node.WorkspaceRuns == 0 { // copies and votes are not in the state, so they wake no blocking query

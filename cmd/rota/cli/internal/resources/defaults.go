@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -39,7 +38,7 @@ func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 	for i := range all {
 		d, retry, notify := &all[i], "", []string(nil)
 		if d.Retry.Attempts > 0 {
-			retry = jobfile.Count(d.Retry.Attempts, "attempt")
+			retry = render.Count(d.Retry.Attempts, "attempt")
 		}
 		stopAfter := ""
 		if d.StopAfter != 0 {
@@ -57,7 +56,7 @@ func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 func describeHistory(h model.History) string {
 	var parts []string
 	if h.Runs != 0 {
-		parts = append(parts, jobfile.Count(h.Runs, "run"))
+		parts = append(parts, render.Count(h.Runs, "run"))
 	}
 	if h.Age != 0 {
 		parts = append(parts, "age "+h.Age.String())

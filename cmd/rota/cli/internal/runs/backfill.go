@@ -11,7 +11,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -112,7 +111,7 @@ func cancelBackfills(a *app.App, cmd *cobra.Command, client *api.Client, key mod
 	if err != nil {
 		return err
 	}
-	return a.Say(cmd, done, `Removed %s from the queue of %s. Runs that were already created continue; use "rota cancel" to stop them.`, jobfile.Count(done.Times, "time"), key)
+	return a.Say(cmd, done, `Removed %s from the queue of %s. Runs that were already created continue; use "rota cancel" to stop them.`, render.Count(done.Times, "time"), key)
 }
 
 // finishBackfill prints the result of a backfill or a heal, and waits for its runs if --wait is given.
@@ -125,7 +124,7 @@ func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *ap
 		return err
 	}
 	if done.Queued > 0 {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", jobfile.Count(done.Queued, "run"))
+		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", render.Count(done.Queued, "run"))
 	}
 	return nil
 }
@@ -140,7 +139,7 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 		if done.From != 0 {
 			period = "from " + a.FormatTime(done.From) + " to " + a.FormatTime(done.To)
 		}
-		fmt.Fprintf(w, "%s %s %s.\n", verb, jobfile.Count(done.Queued, "time"), period)
+		fmt.Fprintf(w, "%s %s %s.\n", verb, render.Count(done.Queued, "time"), period)
 		if done.LeftOut > 0 {
 			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -79,10 +79,10 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 		}
 	}
 	if dropped > 0 {
-		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was deleted; "rota backfill JOB" lists the results`, jobfile.Count(dropped, "time"))
+		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
 	}
 	if failed > 0 {
-		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results`, jobfile.Count(failed, "run"))
+		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results`, render.Count(failed, "run"))
 	}
 	return nil
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -59,12 +59,12 @@ they expire, but rota no longer shows them. Backups are not changed.`,
 
 func erasedLines(e *api.Erased) []string {
 	job := model.JobKey{Namespace: e.Namespace, Name: e.Job}
-	what := fmt.Sprintf("%s of job %s", jobfile.Count(e.Runs, "run"), job)
+	what := fmt.Sprintf("%s of job %s", render.Count(e.Runs, "run"), job)
 	switch {
 	case e.Run != "":
 		what = fmt.Sprintf("run %s of job %s", e.Run, job)
 	case e.Job == "":
-		what = fmt.Sprintf("%s in namespace %s", jobfile.Count(e.Runs, "run"), e.Namespace)
+		what = fmt.Sprintf("%s in namespace %s", render.Count(e.Runs, "run"), e.Namespace)
 	}
 	if e.DryRun {
 		return []string{"This would erase " + what + ". Nothing was changed; to erase, add --yes."}

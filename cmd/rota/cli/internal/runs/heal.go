@@ -9,7 +9,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -118,7 +117,7 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 	}
 	if done.Unscheduled > 0 {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Not included: %s without a scheduled time. \"rota runs --failed\" lists such runs, and \"rota retry RUN\" repeats one.\n",
-			jobfile.Count(done.Unscheduled, "failed run"))
+			render.Count(done.Unscheduled, "failed run"))
 	}
 	if done.DryRun && done.Queued > 0 {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was started. To run these times, add --yes.")
@@ -136,7 +135,7 @@ func adviseUndone(a *app.App, cmd *cobra.Command, s api.Selection, u *model.Undo
 		period += " to " + a.FormatTime(u.Until)
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "Not included, and still not done: %s (%s), %s. To make up the work: %s\n",
-		jobfile.Count(u.Count(), "time"), strings.Join(u.Describe(fmt.Sprintf), ", "), period, u.Command(selectionFlags(s)))
+		render.Count(u.Count(), "time"), strings.Join(u.Describe(fmt.Sprintf), ", "), period, u.Command(selectionFlags(s)))
 }
 
 // selectionFlags returns the arguments that select the same jobs again.

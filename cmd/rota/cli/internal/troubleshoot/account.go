@@ -15,7 +15,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -76,7 +75,7 @@ func unbalanced(n int) error {
 	if n == 0 {
 		return nil
 	}
-	return fmt.Errorf(`the ledger is missing %s: --by-job shows the first missing time of each job, and "rota why JOB --at TIME" explains it`, jobfile.Count(n, "scheduled time"))
+	return fmt.Errorf(`the ledger is missing %s: --by-job shows the first missing time of each job, and "rota why JOB --at TIME" explains it`, render.Count(n, "scheduled time"))
 }
 
 func accountLines(a *app.App, t *api.Account) []string {
@@ -100,18 +99,18 @@ func accountLines(a *app.App, t *api.Account) []string {
 	if t.OtherRuns.Runs > 0 {
 		lines = append(lines, otherRunsLine(t.OtherRuns))
 	}
-	lines = append(lines, fmt.Sprintf("Covers %s from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.FormatTime(t.To)))
+	lines = append(lines, fmt.Sprintf("Covers %s from %s to %s.", render.Count(t.Jobs, "job"), from, a.FormatTime(t.To)))
 	if t.WidenedBy != nil {
 		lines = append(lines, fmt.Sprintf("The range was widened to whole days in UTC, because job %s has only daily totals for that period.", t.WidenedBy))
 	}
 	if t.Checked < t.Jobs {
-		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all jobs.", jobfile.Count(t.Checked, "job")))
+		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all jobs.", render.Count(t.Checked, "job")))
 	}
 	return lines
 }
 
 func otherRunsLine(c api.RunCounts) string {
-	line := fmt.Sprintf("Other:    %s that no schedule started: %d succeeded, %d failed, %d cancelled", jobfile.Count(c.Runs, "run"), c.Succeeded, c.Failed, c.Cancelled)
+	line := fmt.Sprintf("Other:    %s that no schedule started: %d succeeded, %d failed, %d cancelled", render.Count(c.Runs, "run"), c.Succeeded, c.Failed, c.Cancelled)
 	if active := c.Runs - c.Succeeded - c.Failed - c.Cancelled; active > 0 {
 		line += fmt.Sprintf(", %d active", active)
 	}
@@ -165,7 +164,7 @@ func accountsTable(a *app.App, accounts []api.JobAccount) *render.Table {
 			row = append(row, render.Text(strconv.Itoa(n)))
 		}
 		if other := j.OtherRuns; other.Runs > 0 {
-			note = fmt.Sprintf("%s (%d failed); %s", jobfile.Count(other.Runs, "other run"), other.Failed, note)
+			note = fmt.Sprintf("%s (%d failed); %s", render.Count(other.Runs, "other run"), other.Failed, note)
 		}
 		if j.Deleted {
 			note = "deleted; " + note

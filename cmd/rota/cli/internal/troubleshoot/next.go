@@ -12,7 +12,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -158,7 +157,7 @@ func dueLines(a *app.App, l *model.DueList, scope string, screen render.Screen) 
 		}
 		t.Add(render.TimeCell(j.At, a.Now()), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
 	}
-	title := fmt.Sprintf("%s (%s) due %s from %s", jobfile.Count(l.Jobs, "job"), strings.Join(verdicts, ", "), jobfile.Count(l.Times, "time"), period)
+	title := fmt.Sprintf("%s (%s) due %s from %s", render.Count(l.Jobs, "job"), strings.Join(verdicts, ", "), render.Count(l.Times, "time"), period)
 	lines := append([]string{title}, t.Lines(screen)...)
 	if more := l.Jobs - len(l.Items); more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more; see --limit, --label and --match", more))
