@@ -1,8 +1,10 @@
 package membership
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"io"
 	"net"
 	"time"
 )
@@ -90,7 +92,7 @@ func (t *netTransport) takeStream(conn net.Conn) {
 		_ = conn.Close()
 		return
 	}
-	stream := &peekedConn{Conn: conn, first: first}
+	stream := &peekedConn{Conn: conn, reader: io.MultiReader(bytes.NewReader(first), conn)}
 	if first[0] == probeByte {
 		t.prober.Answer(stream)
 		_ = conn.Close()
@@ -145,14 +147,7 @@ func (t *netTransport) discard(stopped <-chan struct{}) {
 // peekedConn gives back the byte that was read to see what speaks.
 type peekedConn struct {
 	net.Conn
-	first []byte
+	reader io.Reader
 }
 
-func (c *peekedConn) Read(p []byte) (int, error) {
-	if len(c.first) > 0 && len(p) > 0 {
-		n := copy(p, c.first)
-		c.first = c.first[n:]
-		return n, nil
-	}
-	return c.Conn.Read(p)
-}
+func (c *peekedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }

@@ -1,9 +1,11 @@
 package transport
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"fmt"
+	"io"
 	"net"
 	"sync"
 	"time"
@@ -15,17 +17,10 @@ const tlsByte = 0x16
 // peekedConn gives back the byte that was read to see what speaks.
 type peekedConn struct {
 	net.Conn
-	first []byte // only Read's
+	reader io.Reader
 }
 
-func (c *peekedConn) Read(p []byte) (int, error) {
-	if len(c.first) > 0 && len(p) > 0 {
-		n := copy(p, c.first)
-		c.first = c.first[n:]
-		return n, nil
-	}
-	return c.Conn.Read(p)
-}
+func (c *peekedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
 
 // accepted waits for the first byte of a connection and returns what to serve: the connection, or
 // TLS over it, whose handshake is still to come. The caller sets the deadline.
@@ -37,7 +32,7 @@ func (l *Link) accepted(conn net.Conn, server *tls.Config) (served net.Conn, sec
 	if _, err := conn.Read(first); err != nil {
 		return conn, false, err
 	}
-	peeked := &peekedConn{Conn: conn, first: first}
+	peeked := &peekedConn{Conn: conn, reader: io.MultiReader(bytes.NewReader(first), conn)}
 	if first[0] != tlsByte {
 		return peeked, false, nil
 	}

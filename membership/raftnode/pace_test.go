@@ -57,7 +57,7 @@ func TestHeartbeatsAtRestGoInRounds(t *testing.T) {
 }
 
 func TestASlowLeaderAtRestKeepsFastFollowers(t *testing.T) {
-	slow := pacer{timings: SlowTimings()}
+	slow := pacer{timings: Timings{Heartbeat: time.Second, Election: time.Second, LeaderLease: 900 * time.Millisecond, Round: FastTimings().LeaderLease / 2, Commit: 300 * time.Millisecond}}
 	if timeout := FastTimings().Heartbeat; slow.round() > timeout/2 {
 		t.Errorf("rounds of %s for followers that wait %s", slow.round(), timeout)
 	}

@@ -36,10 +36,6 @@ type trackedProgress struct {
 
 // observeLoop collects progress reports and idle alerts. It sleeps while nothing runs.
 func (e *Engine) observeLoop(ctx context.Context) error {
-	observer, ok := e.cfg.Processes.(proc.Observer)
-	if !ok {
-		return nil
-	}
 	for {
 		select {
 		case <-ctx.Done():
@@ -51,7 +47,7 @@ func (e *Engine) observeLoop(ctx context.Context) error {
 				return nil
 			}
 			if busy = e.pruneProgress(); busy {
-				e.takeUpdates(ctx, observer)
+				e.takeUpdates(ctx)
 			}
 		}
 	}
@@ -72,10 +68,10 @@ func (e *Engine) pruneProgress() (busy bool) {
 	return false
 }
 
-func (e *Engine) takeUpdates(ctx context.Context, observer proc.Observer) {
+func (e *Engine) takeUpdates(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, observeTimeout)
 	defer cancel()
-	updates, err := observer.Updates(ctx)
+	updates, err := e.cfg.Processes.Updates(ctx)
 	if err != nil {
 		e.cfg.Logger.Debug("cannot read the progress of attempts", "error", err)
 	}
@@ -143,11 +139,7 @@ func (e *Engine) TakeProgress() []model.AttemptProgress {
 // Activity returns what an attempt that runs on this node is printing. Errors: ErrNotRunning, and those of the process
 // manager.
 func (e *Engine) Activity(ctx context.Context, ref model.AttemptRef) (model.Activity, error) {
-	observer, ok := e.cfg.Processes.(proc.Observer)
-	if !ok {
-		return model.Activity{}, ErrNotRunning
-	}
-	activity, err := observer.Activity(ctx, ref.String())
+	activity, err := e.cfg.Processes.Activity(ctx, ref.String())
 	if errors.Is(err, proc.ErrUnknown) {
 		err = ErrNotRunning
 	}

@@ -17,7 +17,6 @@ import (
 // observed is a process manager whose updates the test sets.
 type observed struct {
 	proc.Processes
-	proc.Observer
 
 	mu      sync.Mutex
 	updates []proc.Update

@@ -418,3 +418,11 @@ func (r *rig) fire(j job) model.AttemptRef {
 }
 
 func (r *rig) shard(run string) *model.Shard { return r.store.Read().Shard(run, "main", 0) }
+
+// Activity is part of proc.Processes. No output is observed.
+func (*processes) Activity(context.Context, string) (model.Activity, error) {
+	return model.Activity{}, proc.ErrUnknown
+}
+
+// Updates is part of proc.Processes. No attempt reports progress.
+func (*processes) Updates(context.Context) ([]proc.Update, error) { return nil, nil }

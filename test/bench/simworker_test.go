@@ -288,3 +288,11 @@ func (p *simProcesses) Forget(_ context.Context, ids ...string) error {
 }
 
 func (*simProcesses) Close(context.Context) error { return nil }
+
+// Activity is part of proc.Processes. No output is observed.
+func (*simProcesses) Activity(context.Context, string) (model.Activity, error) {
+	return model.Activity{}, proc.ErrUnknown
+}
+
+// Updates is part of proc.Processes. No attempt reports progress.
+func (*simProcesses) Updates(context.Context) ([]proc.Update, error) { return nil, nil }

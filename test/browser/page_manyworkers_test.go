@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -107,3 +108,11 @@ func TestManyWorkersPage(t *testing.T) {
 	}
 	keepPicture(tab, "many-workers-unreachable")
 }
+
+// Activity is part of proc.Processes. No output is observed.
+func (noProcesses) Activity(context.Context, string) (model.Activity, error) {
+	return model.Activity{}, proc.ErrUnknown
+}
+
+// Updates is part of proc.Processes. No attempt reports progress.
+func (noProcesses) Updates(context.Context) ([]proc.Update, error) { return nil, nil }

@@ -52,7 +52,7 @@ type Options struct {
 	CompareEvery time.Duration
 	// Distances are those between the hosts; none if zero.
 	Distances Distances
-	// SlowTimings names the nodes that use raftnode.SlowTimings, as an older version does on a slow disk.
+	// SlowTimings names the nodes that use longer Raft timings than the others.
 	SlowTimings []string
 }
 

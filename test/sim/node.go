@@ -77,7 +77,10 @@ func (n *Node) Start() {
 		LeaderLease: 250 * time.Millisecond * f, Commit: 300 * time.Millisecond * f,
 	}
 	if slices.Contains(c.opts.SlowTimings, n.Name) {
-		raftTimings = raftnode.SlowTimings()
+		raftTimings = raftnode.Timings{
+			Heartbeat: time.Second, Election: time.Second, LeaderLease: 900 * time.Millisecond,
+			Round: raftnode.FastTimings().LeaderLease / 2, Commit: 300 * time.Millisecond,
+		}
 	}
 	var synchronised func() bool
 	if c.opts.Synchronised != nil {

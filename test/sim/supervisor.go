@@ -380,3 +380,11 @@ func (s *Supervisor) alive(id string) bool {
 
 // stop ends the timers, so that the bubble can end.
 func (s *Supervisor) stop() { s.endAll(proc.ReasonClosed) }
+
+// Activity is part of proc.Processes. No output is observed.
+func (*Session) Activity(context.Context, string) (model.Activity, error) {
+	return model.Activity{}, proc.ErrUnknown
+}
+
+// Updates is part of proc.Processes. No attempt reports progress.
+func (*Session) Updates(context.Context) ([]proc.Update, error) { return nil, nil }

@@ -40,7 +40,7 @@ func (w *world) lock(required bool) *fakeAccess {
 	access.required.Store(required)
 	access.keyed.Store(true)
 	w.api.cfg.Access = access
-	w.api.wire()
+	w.api.rewire()
 	return access
 }
 
@@ -169,7 +169,7 @@ func TestCredentials(t *testing.T) {
 	w.token(model.Token{Name: "gone", Role: model.RoleViewer})
 	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "gone"})
 	w.api.cfg.Clock = func() model.Time { return start + 1 }
-	w.api.wire()
+	w.api.rewire()
 	for _, c := range []struct {
 		name, header   string
 		secured, open  int
@@ -303,7 +303,7 @@ func TestForwardedCredentials(t *testing.T) {
 		}
 		leader.api.ServeHTTP(rw, r.WithContext(context.Background()))
 	})
-	follower.api.wire()
+	follower.api.rewire()
 	for _, required := range []bool{true, false} {
 		access.required.Store(required)
 		leaderAccess.required.Store(required)

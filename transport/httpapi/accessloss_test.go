@@ -41,7 +41,7 @@ func TestLongRequestsEndWithTheirToken(t *testing.T) {
 			var now atomic.Int64
 			now.Store(int64(start))
 			w.api.cfg.Clock = func() model.Time { return model.Time(now.Load()) }
-			w.api.wire()
+			w.api.rewire()
 			if name == "expired" {
 				w.token(model.Token{Name: "short", Role: model.RoleViewer, ExpiresAt: start.Add(model.Duration(50 * time.Millisecond))})
 				header = "Bearer " + tokenText("short")

@@ -50,7 +50,7 @@ func TestBackupRoutes(t *testing.T) {
 	wantError(t, w.call("GET", api.BackupPath, nil), 404, api.CodeNotFound)
 	backups := &fakeBackups{store: w.store}
 	w.api.cfg.Backups = backups
-	w.api.wire()
+	w.api.rewire()
 	w.putJob(spec("a"), 0)
 	wantError(t, w.call("GET", api.BackupPath, nil), 503, api.CodeNoLeader, "rota backup save --stale", "rota recover")
 	rec := w.call("GET", api.BackupPath+"?stale", nil)
@@ -79,7 +79,7 @@ func TestBackupRoutes(t *testing.T) {
 func TestLargeRestore(t *testing.T) {
 	w := newWorld(t)
 	w.api.cfg.Backups = &fakeBackups{size: pipeline.MaxBody + 1}
-	w.api.wire()
+	w.api.rewire()
 	server := httptest.NewServer(w.api)
 	defer server.Close()
 	for path, want := range map[string]int{api.RestorePath: 200, "/v1/jobs/a/run": 413} {

@@ -38,7 +38,7 @@ func TestOnlyCallsThatATokenAllowedAreNoted(t *testing.T) {
 	var noted []string
 	w.api.cfg.CallRefused = func(token *model.Token, job model.JobKey, _ int) { noted = append(noted, token.Name+" "+job.Name) }
 	w.api.cfg.Clock = func() model.Time { return start + 2 }
-	w.api.wire()
+	w.api.rewire()
 	w.token(model.Token{Name: "hook", Role: model.RoleCaller, Job: &model.JobKey{Namespace: "default", Name: "a"}, ExpiresAt: start + 1})
 	for _, path := range []string{"/v1/jobs/a/call", "/v1/jobs/b/call", "/v1/jobs/a/pause"} {
 		wantError(t, w.as("hook", "POST", path, nil), 401, api.CodeUnauthorized)

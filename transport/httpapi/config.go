@@ -46,11 +46,7 @@ type Config struct {
 	ForwardNode http.Handler
 	// Clock returns cluster time; it is put into commands.
 	Clock func() model.Time
-	// Waiting returns a function that explains why a shard is blocked, or returns "" if no reason is known. It may be
-	// nil, and is not used if Monitor is set.
-	Waiting func(v *fsm.View) func(s *model.Shard) string
-	// Monitor provides the health of the cluster. The default is a new one with this Config's Store, Cluster, Clock,
-	// NodeName and Waiting.
+	// Monitor provides the health of the cluster, and the reasons why shards wait.
 	Monitor *health.Monitor
 	// NodeID and NodeName are this node's.
 	NodeID, NodeName string

@@ -53,7 +53,7 @@ func withRunningHandler(t *testing.T) (*world, string) {
 func TestMissingHandlerLogDoesNotBlameTheDisk(t *testing.T) {
 	w, run := withRunningHandler(t)
 	w.api.cfg.Logs = &endingLogs{}
-	w.api.wire()
+	w.api.rewire()
 	if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); got != "the executor is down" {
 		t.Errorf("the reason is %q", got)
 	}
@@ -63,7 +63,7 @@ func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 	for size, wantCut := range map[int64]bool{3: false, 6: true} {
 		w, run := withRunningHandler(t)
 		w.api.cfg.Logs = &endingLogs{size: size, end: func() { w.ended(run) }}
-		w.api.wire()
+		w.api.rewire()
 		server := httptest.NewServer(w.api)
 		resp := open(t, server, "/v1/runs/"+run+"/logs?follow=true&stream=stdout&stdout_offset=0", "Accept", api.ChunkType)
 		if body, err := io.ReadAll(resp.Body); (err != nil) != wantCut {
@@ -78,7 +78,7 @@ func TestLogOfALostCallMayBeIncomplete(t *testing.T) {
 		w, run := withRunningHandler(t)
 		w.report(run, fsm.AttemptReport{Kind: fsm.ReportLost, Tail: []byte("one\n")})
 		w.api.cfg.Logs = source
-		w.api.wire()
+		w.api.rewire()
 		check := func(when string) {
 			if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); !strings.Contains(got, "may have logged more") {
 				t.Errorf("from %s, %s a late callback: the reason is %q", name, when, got)

@@ -77,9 +77,9 @@ func TestHealthFindsAStalledRun(t *testing.T) {
 	w.arm(run, 1)
 	w.ended(run)
 	w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(6 * time.Minute)) }
-	w.api.wire()
-	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string { return (*model.Shard).Name }
-	w.api.wire()
+	w.api.rewire()
+	w.api.cfg.Monitor.Waiting = func(*fsm.View) func(*model.Shard) string { return (*model.Shard).Name }
+	w.api.rewire()
 	w.wantHealth("", api.HealthDegraded, "job a has been waiting for 6m0s to start task second: task second")
 	w.wantHealth("overdue=7m", api.HealthOK, "")
 }

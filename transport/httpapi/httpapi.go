@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -64,16 +63,12 @@ func New(cfg Config) *API {
 // it uses.
 func (a *API) wire() {
 	cfg := &a.cfg
-	monitor := cfg.Monitor
-	if monitor == nil {
-		monitor = &health.Monitor{Store: cfg.Store, Cluster: cfg.Cluster, Clock: cfg.Clock, NodeName: cfg.NodeName, Waiting: cfg.Waiting}
-	}
 	p := pipeline.New(pipeline.Config{
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Version: cfg.Version.Version, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
-		Lookup: &lookup.Reader{Monitor: monitor, Attempts: cfg.Attempts, Archive: cfg.Archive},
+		Lookup: &lookup.Reader{Monitor: cfg.Monitor, Attempts: cfg.Attempts, Archive: cfg.Archive},
 	})
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}

@@ -31,10 +31,10 @@ func newTwoTeams(t *testing.T) *twoTeams {
 	w.node(1)
 	w.node(2)
 	w.logs.text = "hello\n"
-	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string {
+	w.api.cfg.Monitor.Waiting = func(*fsm.View) func(*model.Shard) string {
 		return func(*model.Shard) string { return "no room" + model.HeldBy + "zqteam/zqjob (run 1)" }
 	}
-	w.api.wire()
+	w.api.rewire()
 	w.token(model.Token{Name: "team", Role: model.RoleOperator, Namespaces: []string{"default"}, Users: []string{"www"}, Isolated: true})
 	w.token(model.Token{Name: "reader", Role: model.RoleViewer, Namespaces: []string{"default"}, Isolated: true})
 	return &twoTeams{w, w.populate("default", "job", 100), w.populate("zqteam", "zqjob", 200)}

@@ -26,7 +26,7 @@ func TestLogLinesAdjoin(t *testing.T) {
 	w, run := withRun(t, 1)
 	source := &partLogs{fakeLogs{text: "größer\n\n备份 🙂\nno end"}}
 	w.api.cfg.Logs = source
-	w.api.wire()
+	w.api.rewire()
 	path := "/v1/runs/" + run + "/logs?format=lines&stream=stdout"
 	for limit := 1; limit < 9; limit++ {
 		whole := ""

@@ -175,7 +175,7 @@ func (w *world) forwarder() {
 	})
 	w.t.Cleanup(f.Close)
 	w.api.cfg.ForwardNode = f
-	w.api.wire()
+	w.api.rewire()
 }
 
 func TestLogOfAnotherNode(t *testing.T) {
@@ -186,7 +186,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 	// The node that holds the log knows nothing of the run.
 	holder := newWorld(t)
 	holder.api.cfg.NodeID, holder.api.cfg.NodeName = "id-2", "n2"
-	holder.api.wire()
+	holder.api.rewire()
 	server := httptest.NewServer(holder.api)
 	addr := server.Listener.Addr().String()
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
@@ -275,7 +275,7 @@ func (*brokenLog) Chunks(model.AttemptRef, []StreamStart, bool) (ChunkCopier, er
 func TestBrokenLogIsCutOff(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &brokenLog{}
-	w.api.wire()
+	w.api.rewire()
 	server := httptest.NewServer(w.api)
 	defer server.Close()
 	resp := open(t, server, "/v1/runs/"+run+"/logs")
@@ -289,7 +289,7 @@ func TestBrokenLogIsCutOff(t *testing.T) {
 func TestChunksSayWhereStreamsBegin(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &chunkLogs{}
-	w.api.wire()
+	w.api.rewire()
 	for query, want := range map[string]string{
 		"":                 "stdout 0 stderr 7 text",
 		"?tail=3":          "stdout 0 stderr 9 xt",
@@ -327,7 +327,7 @@ func (*shortLogs) MissingOutputReason(context.Context, model.AttemptRef) string 
 func TestLogOfARunThatFindsNoRoom(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &shortLogs{fakeLogs{text: "x"}}
-	w.api.wire()
+	w.api.rewire()
 	rec := w.call("GET", "/v1/runs/"+run+"/logs", nil)
 	wantLog(t, rec, logs.LogSourceNode, "x")
 	if why := rec.Header().Get(api.HeaderLogMissing); why != "its node could not store all of it: disk full" {
@@ -352,7 +352,7 @@ func TestLogThatCouldNotBeStored(t *testing.T) {
 			w, run := withRun(t, 1)
 			w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 			w.api.cfg.Logs = c.source
-			w.api.wire()
+			w.api.rewire()
 			w.report(run, fsm.AttemptReport{
 				Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, Tail: []byte(c.output),
 				ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded, OutputError: "disk full"},
@@ -384,7 +384,7 @@ func TestOutputThatHasEndedIsNotFollowed(t *testing.T) {
 	close(w.logs.more)
 	w.ended(run)
 	w.api.cfg.Clock = func() model.Time { return start.Add(model.Day) }
-	w.api.wire()
+	w.api.rewire()
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs?follow", nil), logs.LogSourceNode, "all of it\n")
 	if w.logs.opened.Load().Follow {
 		t.Error("the node was asked to follow the output")
@@ -407,7 +407,7 @@ func (l *lateLogs) Chunks(ref model.AttemptRef, from []StreamStart, follow bool)
 func TestNodeIsAskedAgainIfTheAttemptEndsMeanwhile(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &lateLogs{fakeLogs: fakeLogs{text: "all of it\n"}}
-	w.api.wire()
+	w.api.rewire()
 	done := w.background("GET", "/v1/runs/"+run+"/logs")
 	w.blocked(1)
 	w.ended(run)

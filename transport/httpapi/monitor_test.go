@@ -205,7 +205,7 @@ func (w *world) neighbour() *world {
 	w.forwarder()
 	other := newWorld(w.t)
 	other.api.cfg.NodeID, other.api.cfg.NodeName = "id-2", "n2"
-	other.api.wire()
+	other.api.rewire()
 	server := httptest.NewServer(other.api)
 	w.t.Cleanup(server.Close)
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{

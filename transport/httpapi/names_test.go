@@ -23,7 +23,7 @@ const (
 func TestNamesInEitherForm(t *testing.T) {
 	w := newWorld(t)
 	w.api.cfg.NodeName = composed
-	w.api.wire()
+	w.api.rewire()
 	job := spec(decomposed)
 	job.Namespace, job.Params = decomposed, []model.Param{{Name: decomposed}}
 	put := api.PutJobs{Jobs: []model.JobSpec{job}, Pools: []model.PutPool{{Name: decomposed, Limit: 1}}}

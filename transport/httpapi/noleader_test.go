@@ -19,7 +19,7 @@ func (noForwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func TestWithoutLeader(t *testing.T) {
 	w := newWorld(t)
 	w.api.cfg.Forward = noForwarder{}
-	w.api.wire()
+	w.api.rewire()
 	if got := w.call("GET", "/v1/jobs", nil).Header().Get(api.HeaderNoLeader); got != "" {
 		t.Errorf("with a leader the answer has none since %q", got)
 	}

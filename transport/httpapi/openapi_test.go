@@ -67,7 +67,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.api.cfg.TestReceiver = func(context.Context, *model.ReceiverSpec) error { return nil }
-	w.api.wire()
+	w.api.rewire()
 	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: model.Outage{From: start - 60e9, Until: start}})
 	w.failed(run)
 	w.tell("told", 2)

@@ -23,7 +23,7 @@ func (fakeAttempts) Progress(_ context.Context, attempts []model.AttemptRef) (fo
 func TestProgressIsShownOnlyToItsNamespace(t *testing.T) {
 	w := newTwoTeams(t)
 	w.api.cfg.Attempts, w.api.cfg.Clock = fakeAttempts{}, func() model.Time { return start + 5e9 }
-	w.api.wire()
+	w.api.rewire()
 	for _, c := range []struct {
 		token, path string
 		own, other  bool

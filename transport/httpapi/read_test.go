@@ -163,7 +163,7 @@ func TestConsistentRead(t *testing.T) {
 		rw.Header().Add("X-Rota-Node", "n2")
 		rw.WriteHeader(http.StatusOK)
 	})
-	w.api.wire()
+	w.api.rewire()
 	rec := w.call("GET", "/v1/jobs?consistent=true", nil)
 	if forwarded != 1 || w.waited.Load() != 7 {
 		t.Errorf("forwarded %d times, waited for %d", forwarded, w.waited.Load())

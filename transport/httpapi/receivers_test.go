@@ -54,7 +54,7 @@ func TestSecretsOfReceiversDoNotShow(t *testing.T) {
 func TestOperatorsKeepToTheirReceivers(t *testing.T) {
 	w, _ := secured(t)
 	w.api.cfg.TestReceiver = func(context.Context, *model.ReceiverSpec) error { return errors.New("answered 404") }
-	w.api.wire()
+	w.api.rewire()
 	own := model.ReceiverSpec{Name: "own", Kind: "command", Command: "/bin/page", User: "www"}
 	asRoot, theirs := own, own
 	asRoot.User, theirs.Namespace = "", "other"

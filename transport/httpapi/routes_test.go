@@ -136,7 +136,7 @@ func TestWritesAreForwarded(t *testing.T) {
 		respond.SetIndex(rw, 42)
 		rw.WriteHeader(http.StatusOK)
 	})
-	w.api.wire()
+	w.api.rewire()
 	for _, write := range []string{
 		"PUT /v1/jobs", "DELETE /v1/jobs/a", "POST /v1/jobs/a/run", "POST /v1/jobs/a/pause", "POST /v1/jobs/a/resume",
 		"POST /v1/runs/01ABCDEF/cancel", "PUT /v1/nodes/n1/status", "POST /v1/nodes/n1/confirm-dead", "POST /v1/leader/transfer",
@@ -173,7 +173,7 @@ func TestForwardingToTheLeader(t *testing.T) {
 	})
 	defer f.Close()
 	follower.api.cfg.Forward = f
-	follower.api.wire()
+	follower.api.rewire()
 	run := answer[api.Run](t, follower.call("POST", "/v1/jobs/a/run", nil), 201)
 	if leader.store.Read().Run(run.ID) == nil {
 		t.Error("the leader has no such run")
@@ -202,7 +202,7 @@ func TestBundledRequestsAreAdmitted(t *testing.T) {
 	})
 	defer f.Close()
 	follower.api.cfg.ForwardBundled = f.Bundled()
-	follower.api.wire()
+	follower.api.rewire()
 	as := func(name string) *httptest.ResponseRecorder {
 		token, _ := model.ParseToken(tokenText(name))
 		return follower.call("POST", "/v1/jobs/a/run", nil, auth.TokenHeader, token.ID)

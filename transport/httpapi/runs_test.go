@@ -230,7 +230,7 @@ func TestParamsAreCheckedForWhatRuns(t *testing.T) {
 				second = answer[api.Run](t, run("ann", "other"), http.StatusCreated).ID
 			}
 			w.api.cfg.Proposer = &racing{world: w, before: func() { c.before(w, first, second) }}
-			w.api.wire()
+			w.api.rewire()
 			wantError(t, run("x; id", used), 403, api.CodeForbidden, `param "who"`)
 			for r := range w.store.Read().AllRuns("") {
 				if r.Params["who"] == "x; id" {

@@ -39,7 +39,7 @@ func (w *world) keyed() *clusterkey.Ring {
 		w.t.Fatal(err)
 	}
 	w.api.cfg.Security = fakeSecurity{keys}
-	w.api.wire()
+	w.api.rewire()
 	return keys
 }
 

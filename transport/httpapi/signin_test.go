@@ -38,14 +38,14 @@ func withSessions(t *testing.T, cluster string, settings SignIn) *world {
 		settings.Keys = newKeys(t)
 	}
 	w.api.cfg.SignIn = settings
-	w.api.wire()
+	w.api.rewire()
 	return w
 }
 
 // advance moves the node's clock to a time after start.
 func (w *world) advance(by time.Duration) {
 	w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(by)) }
-	w.api.wire()
+	w.api.rewire()
 }
 
 func (w *world) postLogin(token, next string, header ...string) *httptest.ResponseRecorder {
@@ -191,7 +191,7 @@ func TestSessionIsForwardedAsBearer(t *testing.T) {
 		forwarded = r.Header
 		rw.WriteHeader(http.StatusServiceUnavailable)
 	})
-	w.api.wire()
+	w.api.rewire()
 	w.leader.Store(false)
 	rec := w.browse(cookie, "POST", "/logout", nil)
 	if _, credential, _ := strings.Cut(cookie, "="); forwarded.Get("Authorization") != "Bearer "+credential || forwarded.Get("Cookie") != "" {

@@ -216,7 +216,7 @@ func TestLogInChunks(t *testing.T) {
 	holder := newWorld(t)
 	source := &chunkLogs{}
 	holder.api.cfg.Logs = source
-	holder.api.wire()
+	holder.api.rewire()
 	there := httptest.NewServer(holder.api)
 	defer there.Close()
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{

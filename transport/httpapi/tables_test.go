@@ -53,7 +53,7 @@ func TestPageIsMounted(t *testing.T) {
 func TestTables(t *testing.T) {
 	w := ledgerWorld(t)
 	w.api.cfg.Advice = func() string { return "secure <it>" }
-	w.api.wire()
+	w.api.rewire()
 	for i := range overview.TableRows {
 		s := spec(fmt.Sprint("z", i))
 		w.putJob(s, time.Hour)

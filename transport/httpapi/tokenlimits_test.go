@@ -103,7 +103,7 @@ func TestRefusalsAreCountedAndLogged(t *testing.T) {
 	var log bytes.Buffer
 	var used []string
 	w.api.cfg.Logger, w.api.cfg.TokenUsed = slog.New(slog.NewTextHandler(&log, nil)), func(t *model.Token) { used = append(used, t.Name) }
-	w.api.wire()
+	w.api.rewire()
 	for range 3 {
 		w.as("unknown", "GET", "/v1/jobs", nil)
 	}

@@ -15,7 +15,7 @@ func TestTop(t *testing.T) {
 	w := healthyWorld(t)
 	w.node(2)
 	w.api.cfg.Clock = func() model.Time { return start + 20e9 }
-	w.api.wire()
+	w.api.rewire()
 	for i, second := range []model.Time{5, 3, 9, 4, 1, 8, 2, 0, 0, 0} { // when it starts, if it does
 		w.putJob(spec(fmt.Sprint("j", i)), 0)
 		if run := w.manual(fmt.Sprint("j", i), i); second != 0 {
@@ -49,12 +49,12 @@ func TestTop(t *testing.T) {
 
 func TestReady(t *testing.T) {
 	w := healthyWorld(t)
-	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string {
+	w.api.cfg.Monitor.Waiting = func(*fsm.View) func(*model.Shard) string {
 		return func(s *model.Shard) string {
 			return map[string]string{"full": "no room", "free": model.WaitsForLeader}[s.Job]
 		}
 	}
-	w.api.wire()
+	w.api.rewire()
 	graph, queue, follower := spec("graph", "a", "b"), spec("queue"), spec("follower")
 	graph.Tasks[0].Shards, graph.Tasks[1].DependsOn = &model.Shards{Count: 5, MaxParallel: 2}, []string{"a"}
 	free := spec("free")

@@ -21,6 +21,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -66,8 +67,9 @@ func newWorld(t testing.TB) *world {
 		Forward: nowhere{}, ForwardNode: nowhere{},
 		Clock:  func() model.Time { return start },
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
-		Logger: slog.New(slog.DiscardHandler),
+		Logger: slog.New(slog.DiscardHandler), Monitor: &health.Monitor{},
 	})
+	w.api.rewire()
 	w.api.limits.Pace = time.Millisecond
 	w.api.limits.EventPause = time.Millisecond
 	return w
@@ -335,4 +337,11 @@ func (w *world) background(method, path string, header ...string) <-chan *httpte
 func (w *world) blocked(n int) {
 	w.t.Helper()
 	until(w.t, fmt.Sprintf("%d requests wait", n), func() bool { return len(w.api.limits.Blocked) == n })
+}
+
+// rewire applies the changes that a test has made to the configuration.
+func (a *API) rewire() {
+	c := &a.cfg
+	c.Monitor = &health.Monitor{Store: c.Store, Cluster: c.Cluster, Clock: c.Clock, NodeName: c.NodeName, Waiting: c.Monitor.Waiting}
+	a.wire()
 }

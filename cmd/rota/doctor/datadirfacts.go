@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,8 +9,6 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/keyrecord"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/startcheck"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/membership/worker/uplink"
 	"github.com/rota-scheduler/rota/transport"
@@ -33,13 +30,6 @@ func linkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
 		link.Secure()
 	}
 	return link, nil
-}
-
-// missingKeysOf returns the IDs of the keys that the data in a directory needed when its agent last ran, and that an agent
-// with the given key file would lack.
-func missingKeysOf(dataDir string, keys *clusterkey.Ring) ([]string, error) {
-	record, err := keyrecord.Read(dataDir)
-	return record.Missing(keys), err
 }
 
 // agentRuns reports whether an agent holds the data dir. The error wraps fs.ErrPermission if this user may
@@ -65,10 +55,8 @@ func agentRuns(dataDir string) (bool, error) {
 type workerIdentity struct {
 	// ID is the node ID. It is empty if no worker has started on the directory.
 	ID string
-	// Pin identifies the key of the cluster's servers, and Servers are their advertised addresses. Both are empty until
-	// the worker has enrolled.
-	Pin     string
-	Servers []string
+	// Membership is empty until the worker has enrolled.
+	uplink.Membership
 }
 
 // readWorkerIdentity reads the identity in a data directory without changing it. It returns an error if a worker would
@@ -81,13 +69,5 @@ func readWorkerIdentity(dataDir string) (workerIdentity, error) {
 	if identity == nil {
 		return workerIdentity{}, err
 	}
-	known := identity.Membership()
-	return workerIdentity{ID: identity.Key.ID(), Pin: known.Pin, Servers: known.Servers}, nil
-}
-
-// askToStart asks the agent that runs on a data directory to start a trial process, as it would start a task. It returns
-// the reason why that failed, or "" if it succeeded. An error means that the agent could not be asked.
-func askToStart(ctx context.Context, dataDir string) (problem string, err error) {
-	result, err := startcheck.Ask(ctx, dataDir)
-	return result.Error, err
+	return workerIdentity{identity.Key.ID(), identity.Membership()}, nil
 }

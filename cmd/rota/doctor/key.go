@@ -13,6 +13,7 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/setup"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/transport"
@@ -55,10 +56,11 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 
 // missingKeys reports the keys that the node's stored data needs, and that its key file lacks.
 func missingKeys(m *machine, path string) []Finding {
-	missing, err := missingKeysOf(m.cfg.DataDir, m.keys)
+	record, err := keyrecord.Read(m.cfg.DataDir)
 	if err != nil {
 		return []Finding{skip("%v", err)}
 	}
+	missing := record.Missing(m.keys)
 	if len(missing) == 0 {
 		return nil
 	}

@@ -17,7 +17,7 @@ func checkStart(ctx context.Context, m *machine) []Finding {
 	if _, err := m.lookPath(executor.ProbeShell); err != nil {
 		return []Finding{skip("a trial start needs %s, which this machine lacks", executor.ProbeShell)}
 	}
-	problem, err := m.tryStart(ctx, m.cfg.DataDir)
+	result, err := m.tryStart(ctx, m.cfg.DataDir)
 	switch {
 	case errors.Is(err, fs.ErrPermission) && !m.root:
 		return []Finding{skip("run this as root: the agent makes no trial start for this user")}
@@ -26,10 +26,10 @@ func checkStart(ctx context.Context, m *machine) []Finding {
 	case errors.Is(err, context.DeadlineExceeded):
 		return []Finding{fail("look for an overloaded machine or a hung file system, and see journalctl -u rota -n 50", "a trial process did not finish within %s", checkLimit)}
 	case err != nil:
-		return []Finding{warn("after an upgrade, run systemctl reload rota; if that fails, "+restart,
-			"the agent made no trial start, and may be starting, stopping or of an earlier version: %v", err)}
-	case problem != "":
-		return []Finding{fail("fix the cause; if it is in the unit or its cgroup, or after an upgrade, run "+restart, "a trial process failed: %s", problem)}
+		return []Finding{warn("run this again in a moment; if that does not help, "+restart,
+			"the agent made no trial start, and may be starting or stopping: %v", err)}
+	case result.Error != "":
+		return []Finding{fail("fix the cause; if it is in the unit or its cgroup, or after an upgrade, run "+restart, "a trial process failed: %s", result.Error)}
 	}
 	return []Finding{ok("the agent started a trial process")}
 }

@@ -5,6 +5,8 @@ import (
 	"io/fs"
 	"syscall"
 	"testing"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/startcheck"
 )
 
 func TestStart(t *testing.T) {
@@ -29,7 +31,9 @@ func TestStart(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{system: healthy(), running: true}
-			m.tryStart = func(context.Context, string) (string, error) { return c.problem, c.err }
+			m.tryStart = func(context.Context, string) (startcheck.Result, error) {
+				return startcheck.Result{Error: c.problem}, c.err
+			}
 			if c.change != nil {
 				c.change(m)
 			}

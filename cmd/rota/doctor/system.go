@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/bootstrapclock"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/startcheck"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
@@ -37,7 +38,7 @@ type system struct {
 	namespaces  func(context.Context) error
 	lookPath    func(program string) (string, error)
 	// tryStart asks the running agent for a trial start.
-	tryStart func(ctx context.Context, dataDir string) (problem string, err error)
+	tryStart func(ctx context.Context, dataDir string) (startcheck.Result, error)
 	// rootlessProblems lists what a user lacks for rootless podman.
 	rootlessProblems func(user string) []podman.Problem
 	// service returns properties of the service of the packages; nil if there is none.
@@ -48,7 +49,7 @@ func thisSystem() system {
 	return system{
 		root: os.Geteuid() == 0, now: time.Now, synchronised: bootstrapclock.KernelSynchronised, zones: cron.ZonesInUse, addresses: net.InterfaceAddrs,
 		disk: proc.ReadDisk, sync: raftnode.MeasureFsync, controllers: cgroup.Offered, service: showService, lookPath: exec.LookPath,
-		rootlessProblems: rootlessProblems, tryStart: askToStart, connect: (*net.Dialer).DialContext,
+		rootlessProblems: rootlessProblems, tryStart: startcheck.Ask, connect: (*net.Dialer).DialContext,
 		fileSystem: func(path string) (int64, error) {
 			var st unix.Statfs_t
 			err := unix.Statfs(path, &st)

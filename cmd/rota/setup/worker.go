@@ -98,7 +98,7 @@ func (o *options) setUpWorker(out io.Writer, h host) error {
 
 // token returns the token of --token-file, or without that flag the token that is already stored.
 func (o *options) token(storedAt string) ([]byte, error) {
-	stored, err := readTokenFile(storedAt)
+	stored, err := tokenLine(input.ReadFile(storedAt, maxTokenFile))
 	var token []byte
 	switch {
 	case o.tokenFile == "" && errors.Is(err, fs.ErrNotExist):
@@ -108,11 +108,11 @@ func (o *options) token(storedAt string) ([]byte, error) {
 	case o.tokenFile == "":
 		return stored, nil
 	case o.tokenFile != "-":
-		token, err = readTokenFile(o.tokenFile)
+		token, err = tokenLine(input.ReadFile(o.tokenFile, maxTokenFile))
 	case interactive(o.stdin):
 		err = errors.New("a terminal would show the token: pipe it into this command, or name a file")
 	default:
-		token, err = readToken(o.stdin)
+		token, err = tokenLine(io.ReadAll(io.LimitReader(o.stdin, maxTokenFile)))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: --token-file %s: %w", ErrUsage, withoutToken(o.tokenFile), err)
@@ -131,23 +131,13 @@ func withoutToken(path string) string {
 	return path
 }
 
-func readTokenFile(path string) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, errors.Unwrap(err) // the caller names the file
-	}
-	defer f.Close()
-	return readToken(f)
-}
-
-// readToken returns a valid token as a line.
-func readToken(from io.Reader) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(from, maxTokenFile))
+// tokenLine returns the valid token in what was read from a file or a stream, as a line.
+func tokenLine(data []byte, err error) ([]byte, error) {
 	if err == nil {
 		data, err = input.Text(data)
 	}
 	if err != nil {
-		return nil, err
+		return nil, input.WithoutPath(err) // the caller names the file
 	}
 	text := strings.TrimSpace(string(data))
 	if _, err := model.ParseToken(text); err != nil {

@@ -82,7 +82,7 @@ func (c *storedCopy) readDir() error {
 }
 
 func (c *storedCopy) count(info fs.FileInfo) {
-	c.bytes += proc.AllocatedBytes(info)
+	c.bytes += outputfs.Allocated(info)
 	c.inodes++
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -276,7 +277,7 @@ func (h *Holder) account(n Name, bytes int64, modified time.Time) {
 		b.oldest = modified
 	}
 	if info, err := os.Lstat(h.bucketDir(n.RunIndex >> bucketBits)); err == nil {
-		allocated := proc.AllocatedBytes(info)
+		allocated := outputfs.Allocated(info)
 		bytes += allocated - b.dirBytes
 		b.dirBytes = allocated
 	}

@@ -12,18 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Observer reports what running attempts print. Its methods may be called concurrently, and do not wait for a disk.
-type Observer interface {
-	// Activity returns the activity of a running attempt. Errors: ErrUnknown.
-	Activity(ctx context.Context, id string) (model.Activity, error)
-	// Updates lists the running attempts that have reported progress or have reached their IdleAlert. If there are
-	// more than MaxUpdates, each call returns an arbitrary part.
-	Updates(ctx context.Context) ([]Update, error)
-}
-
-var _ Observer = (*Manager)(nil)
-
-// MaxUpdates bounds the result of Observer.Updates.
+// MaxUpdates bounds the result of Processes.Updates.
 const MaxUpdates = 4096
 
 // Update is what the cluster should learn about a running attempt.
@@ -197,7 +186,7 @@ func (a *attempt) runningOutput() (out *output, idle bool) {
 	return a.out, a.idle.reached
 }
 
-// Activity implements Observer.
+// Activity implements Processes.
 func (m *Manager) Activity(_ context.Context, id string) (model.Activity, error) {
 	m.mu.Lock()
 	a := m.attempts[id]
@@ -216,7 +205,7 @@ func (m *Manager) Activity(_ context.Context, id string) (model.Activity, error)
 	return model.Activity{}, fmt.Errorf("attempt %s is not running: %w", id, ErrUnknown)
 }
 
-// Updates implements Observer.
+// Updates implements Processes.
 func (m *Manager) Updates(context.Context) ([]Update, error) {
 	var updates []Update
 	for _, a := range m.all() {

@@ -100,7 +100,7 @@
 // does the program.
 //
 // Because all output passes through this process, it also enforces the idle timeout and finds progress reports in the
-// masked standard error. See [Observer].
+// masked standard error. See [Processes.Activity].
 //
 // A stream is stored in segments, each named after the offset of its first byte. When an attempt's segments reach its
 // limit, the oldest segment of the larger stream is removed before a new one is created. The newest output is thus

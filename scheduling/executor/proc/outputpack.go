@@ -2,7 +2,6 @@ package proc
 
 import (
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -57,6 +56,3 @@ func WritePack(dir string, files []OutputFile, data map[string][]byte) error {
 	}
 	return nil
 }
-
-// AllocatedBytes returns the space that a file or a directory takes on its file system, as the limits on output count it.
-func AllocatedBytes(info fs.FileInfo) int64 { return outputfs.Allocated(info) }

@@ -72,7 +72,7 @@ func allocated(t *testing.T, path string) int64 {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return AllocatedBytes(info)
+	return outputfs.Allocated(info)
 }
 
 func write(t *testing.T, path string, day int) {

@@ -54,6 +54,11 @@ type Processes interface {
 	// no error, so that it can be repeated; live ones are ErrAlive, and the
 	// others of the call are dropped all the same.
 	Forget(ctx context.Context, ids ...string) error
+	// Activity returns what a running attempt prints. It does not wait for a disk. Errors: ErrUnknown.
+	Activity(ctx context.Context, id string) (model.Activity, error)
+	// Updates lists the running attempts that have reported progress or have reached their IdleAlert. If there are
+	// more than MaxUpdates, each call returns an arbitrary part. It does not wait for a disk.
+	Updates(ctx context.Context) ([]Update, error)
 }
 
 // StartRequest says what to start. Durations are nanoseconds in JSON; points in
@@ -104,7 +109,7 @@ type StartRequest struct {
 	// Timeout ends the attempt; 0 means none. Time in suspend does not count.
 	Timeout time.Duration `json:"timeout,omitempty"`
 	// IdleTimeout ends an attempt that has printed nothing for that long; 0 means never. With IdleAlert, the attempt
-	// continues and is listed by [Observer.Updates] instead.
+	// continues and is listed by [Processes.Updates] instead.
 	IdleTimeout time.Duration `json:"idle_timeout,omitempty"`
 	IdleAlert   bool          `json:"idle_alert,omitempty"`
 	// Grace is what lies between SIGTERM and SIGKILL; 0 means DefaultGrace.

@@ -7,15 +7,13 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-var _ proc.Observer = (*Client)(nil)
-
-// Activity implements proc.Observer.
+// Activity implements proc.Processes.
 func (c *Client) Activity(ctx context.Context, id string) (model.Activity, error) {
 	r, err := c.call(ctx, request{Op: opActivity, Attempt: id})
 	return r.Activity, err
 }
 
-// Updates implements proc.Observer.
+// Updates implements proc.Processes.
 func (c *Client) Updates(ctx context.Context) ([]proc.Update, error) {
 	r, err := c.call(ctx, request{Op: opUpdates})
 	return r.Updates, err

@@ -19,7 +19,6 @@ const drainTimeout = 2 * time.Second
 
 // jobs is what a session needs of the Manager.
 type jobs interface {
-	proc.Observer
 	proc.Processes
 	Launch(ctx context.Context, req proc.StartRequest, done func(error))
 	End(ctx context.Context) error

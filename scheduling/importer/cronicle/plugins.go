@@ -48,7 +48,7 @@ func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 	if strings.TrimSpace(source) == "" {
 		job.Notef(draft.LeftOut, "the event has no script, so there is nothing to run")
 	}
-	task.RunScript(interpreter, source, "")
+	task.RunScript("script", interpreter, source, "")
 	shell := interpreter
 	if m := shellScript().FindStringSubmatch(source); m != nil {
 		shell = m[1]

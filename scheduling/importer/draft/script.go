@@ -9,15 +9,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// RunScript is RunScriptFile for a file that is named "script".
-func (t *Task) RunScript(interpreter, source, arguments string) {
-	t.RunScriptFile("script", interpreter, source, arguments)
-}
-
-// RunScriptFile stores a script with the task and makes the task run it. The node writes the file into a private
+// RunScript stores a script with the task and makes the task run it. The node writes the file into a private
 // directory, so an interpreter that loads modules from the script's directory finds no files of other users. The
 // interpreter and the arguments are shell code. Without an interpreter, the script must begin with "#!".
-func (t *Task) RunScriptFile(name, interpreter, source, arguments string) {
+func (t *Task) RunScript(name, interpreter, source, arguments string) {
 	t.SetFile(name, source)
 	t.Driver = model.DriverShell
 	t.Command = strings.TrimSpace("exec " + strings.TrimSpace(interpreter+` "$ROTA_FILES_DIR/`+name+`" `+arguments))

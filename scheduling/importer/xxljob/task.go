@@ -81,7 +81,7 @@ func retryAfterLoss(job *draft.Job, task *draft.Task) {
 
 func readScript(job *draft.Job, task *draft.Task, glue, source, param string) {
 	script, isShell := scriptTypes[glue], glue == "GLUE_SHELL"
-	task.RunScriptFile(script.file, script.interpreter, source, input.ShellQuote(param)+` "$ROTA_SHARD_INDEX" "$ROTA_SHARD_COUNT"`)
+	task.RunScript(script.file, script.interpreter, source, input.ShellQuote(param)+` "$ROTA_SHARD_INDEX" "$ROTA_SHARD_COUNT"`)
 	if job.CheckDirectory("", source, isShell, "the executor's working directory"); isShell {
 		job.CheckBackground(script.interpreter, source)
 	}
