@@ -175,8 +175,8 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	return result
 }
 
-// precursorOf returns the version that a rollback from a new version should restore, if the new version changes only
-// calendars. That is the latest version that differs in more than calendars. After any other change, it returns 0.
+// precursorOf returns the rollback target of a new version that changes only calendars. The target is the latest
+// version that differs in more than calendars. For any other new version, precursorOf returns 0.
 func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpec) uint64 {
 	hasCalendar := slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" })
 	if !hasCalendar || !v.supports(model.FeatureRollbackTargets) || !version.SameButForCalendars(before) {

@@ -42,11 +42,11 @@ var releasedFeatures = map[int][]string{
 		"FleetEvents",
 	},
 	8: {
-		"LateResults", "WaitForNode", "LeaderRegion", "OriginRules",
+		"LateResults", "WaitForNode", "OriginRules",
 		"FreedByRetraction", "NewerSuccess", "Stalls", "RunIfStopped", "RestoreDropsSuccesses", "ClockMovesJobs",
 		"NotExecutableFaults", "PlainCauses", "UsualDuration", "PinnedTimes", "DayBeforeJitter", "FailedBackfills",
 		"BackfillsResume", "RollbackTargets", "RevivePaused", "Backlog", "ActiveRunLimit", "TokenLimits",
-		"MaskedValues", "TrustedUpdates", "BindingPauses", "CurrentPause", "AuditClasses", "LargeAutoscale",
+		"MaskedValues", "TrustedUpdates", "BindingPauses", "CurrentPause", "AuditClasses",
 		"MarkRows", "Workers", "Pipelines", "Silences", "RefusedMessages", "ReceiverOptions", "RestoreShiftsAlerts",
 		"IdleTimeout", "OutputCopies", "NewJobsOnly", "Handlers", "RangePerSchedule",
 	},

@@ -120,8 +120,7 @@ func (l *Incarnations) Connected(node string) bool {
 }
 
 // Elsewhere reports whether a node runs as another process than the given one. A node that has just
-// been started again may be faster than the news of its end: that is waited for. Nodes of older
-// programs, which name no process, are all alike.
+// been started again may be faster than the news of its end: that is waited for.
 func (l *Incarnations) Elsewhere(node, process string) bool {
 	timer := time.NewTimer(restartWait)
 	defer timer.Stop()
@@ -140,4 +139,12 @@ func (l *Incarnations) Elsewhere(node, process string) bool {
 			waited = true
 		}
 	}
+}
+
+// RefusedConnection records that a node's connection was lost, and that its host then refused a new one (rule 17).
+type RefusedConnection struct {
+	// Incarnation is the incarnation that the connection belonged to.
+	Incarnation uint64
+	// At is the monotonic time of the refusal.
+	At int64
 }

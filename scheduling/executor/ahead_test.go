@@ -95,4 +95,5 @@ type still struct{ at model.Time }
 
 func (s still) Now() model.Time    { return s.at }
 func (s still) Latest() model.Time { return s.at }
+func (s still) Wall() model.Time   { return s.Now() }
 func (s still) Mono() int64        { return 1e12 }

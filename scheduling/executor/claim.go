@@ -32,7 +32,7 @@ const (
 	maxClaims = 1000
 	// maxClaimLead is the longest time by which a claim precedes the start of its attempt.
 	maxClaimLead = time.Second
-	// leadPerClaim is added to the lead for each attempt that is due soon, because more claims take longer to apply.
+	// leadPerClaim makes claims earlier, by this much for each attempt that is due soon: more claims take longer to apply.
 	leadPerClaim = 500 * time.Microsecond
 	// claimBatchWindow lets claims share a request to the leader. When an attempt is claimed, the attempts that are due
 	// within this time after it are claimed too.

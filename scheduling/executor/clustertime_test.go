@@ -17,6 +17,7 @@ func (c *stallingClock) Mono() int64 {
 }
 func (c *stallingClock) Now() model.Time    { return model.Time(c.Mono()) }
 func (c *stallingClock) Latest() model.Time { return c.Now() }
+func (c *stallingClock) Wall() model.Time   { return c.Now() }
 
 func TestStallDatesNothingEarly(t *testing.T) {
 	clock := &stallingClock{}

@@ -103,6 +103,7 @@ type stoppedClock model.Time
 
 func (c stoppedClock) Now() model.Time    { return model.Time(c) }
 func (c stoppedClock) Latest() model.Time { return model.Time(c) }
+func (c stoppedClock) Wall() model.Time   { return c.Now() }
 func (stoppedClock) Mono() int64          { return int64(time.Hour) }
 
 // decisions are the effects of one reconciliation.

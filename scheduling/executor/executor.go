@@ -32,6 +32,8 @@ type Clock interface {
 	// Latest is the latest that cluster time can be: deadlines are kept by it.
 	Latest() model.Time
 	Mono() int64
+	// Wall reads the machine's wall clock.
+	Wall() model.Time
 }
 
 // Config is what an executor needs. All fields are required unless their comment says otherwise.

@@ -40,6 +40,7 @@ type clock struct{ began time.Time }
 
 func (c clock) Now() model.Time    { return model.At(time.Now()) }
 func (c clock) Latest() model.Time { return c.Now() }
+func (c clock) Wall() model.Time   { return c.Now() }
 func (c clock) Mono() int64        { return int64(time.Since(c.began)) + 1e12 }
 
 // processes is a process manager without processes.

@@ -10,11 +10,6 @@ import (
 // which a node warns about its clock.
 const maxWallWait = 100 * time.Millisecond
 
-// wallClock is implemented by a Clock that can also read the machine's wall clock.
-type wallClock interface {
-	Wall() model.Time
-}
-
 // waitsForWallClock reports whether an attempt that is due by cluster time must wait until the wall clock has reached
 // that time too. Cluster time is estimated from heartbeats and may be slightly ahead, and a job that starts at midnight
 // must not read yesterday's date. A wall clock that is too far behind is ignored, and the wait never uses more than
@@ -24,11 +19,10 @@ func (e *Engine) waitsForWallClock(run *model.Run, due model.Time, rc *reconcili
 	if run.StartDeadline != 0 && !run.Opened {
 		limit = min(limit, run.StartDeadline.Sub(due)/2)
 	}
-	clock, ok := e.cfg.Clock.(wallClock)
-	if !ok || rc.now >= due.Add(model.Duration(limit)) {
+	if rc.now >= due.Add(model.Duration(limit)) {
 		return false
 	}
-	remaining := due.Sub(clock.Wall())
+	remaining := due.Sub(e.cfg.Clock.Wall())
 	until := e.now(rc).Add(model.Duration(remaining))
 	if remaining <= 0 || until.Sub(due) > limit {
 		return false

@@ -1,8 +1,6 @@
 package leader
 
 import (
-	"context"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 )
@@ -10,9 +8,6 @@ import (
 // Plan returns what the autoscaler would do with these settings after its cooldown, if the current load lasted.
 // It changes nothing and may be called concurrently.
 func (l *Leader) Plan(s model.Autoscale) *autoscale.ScalePlan { return l.scaler().Plan(s) }
-
-// runAutoscaler runs the autoscaler until ctx is done.
-func (l *Leader) runAutoscaler(ctx context.Context) error { return l.scaler().Run(ctx) }
 
 func (l *Leader) scaler() *autoscale.Scaler {
 	return &autoscale.Scaler{

@@ -120,13 +120,13 @@ func TestScaleUpSurvivesFailover(t *testing.T) {
 		w.open("n1")
 		p := &fakeProvider{failing: 3}
 		l := scaled(w, scaling(3, 9), p)
-		stop := w.lead(l.runAutoscaler, w.beating("n1"))
+		stop := w.lead(l.scaler().Run, w.beating("n1"))
 		w.after(5 * time.Second)
 		stop() // the leader is gone after a failure
 		if e := w.lastScale(); e == nil || e.Ended() || e.Want != 3 || len(e.Steps) != 2 || e.Reason == "" {
 			t.Fatalf("%+v", e)
 		}
-		defer w.lead(scaled2(w, p).runAutoscaler, w.beating("n1"))()
+		defer w.lead(scaled2(w, p).scaler().Run, w.beating("n1"))()
 		w.after(20 * time.Second)
 		w.register("n2", 1, 100)
 		w.register("n3", 1, 100)
@@ -181,7 +181,7 @@ func TestScaleDown(t *testing.T) {
 			defer context.AfterFunc(ctx, cancel)()
 			return w.beating("n2")(both)
 		}
-		defer w.lead(l.runAutoscaler, w.beating("n1"), beatN2, w.beating("n3"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), beatN2, w.beating("n3"))()
 		w.after(30 * time.Second)
 		n2 := func() *model.Node { return w.store.Read().Node("n2") }
 		if n := n2(); n.Status != model.NodeDraining || n.StatusSetBy != model.ByAutoscaler || n.EvictAt == 0 || len(p.requests) != 0 {
@@ -210,7 +210,7 @@ func TestScaleDownTakenBack(t *testing.T) {
 		w.open("n1", "n2")
 		p := &fakeProvider{failing: 1000}
 		l := scaled(w, scaling(1, 1), p)
-		defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 		w.after(5 * time.Second)
 		w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: scaling(1, 2)}})
 		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeReady, By: "ann@ops"})
@@ -239,7 +239,7 @@ func TestStandby(t *testing.T) {
 		}
 		w.open("n1", "n2", "n3", "n4", "n5")
 		s := model.Autoscale{Provider: model.ProviderStandby, Min: 4, Max: 9}
-		defer w.lead(append(beats, scaled(w, s, nil).runAutoscaler)...)()
+		defer w.lead(append(beats, scaled(w, s, nil).scaler().Run)...)()
 		used := func() (n int) {
 			for node := range w.store.Read().Nodes() {
 				if node.Status == model.NodeReady {
@@ -273,7 +273,7 @@ func TestScaleDownWaitsForCopiesOfOutput(t *testing.T) {
 		l.Load = func(string) (model.NodeLoad, bool) {
 			return model.NodeLoad{Copies: &model.OutputCopies{Finished: finished.Load(), NodeStatus: model.NodeDraining}}, true
 		}
-		defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Minute)
 		if n := w.store.Read().Node("n2"); n.Status != model.NodeDraining || len(p.requests) != 0 {
 			t.Fatalf("while the node copies: it is %s, and the provider got %v", n.Status, p.requests)

@@ -25,7 +25,7 @@ func overloaded(w *world, s model.Autoscale, p *fakeProvider) (l *Leader, stop f
 	w.open("n1")
 	w.heavy(100, "a", "b", "c", "d", "e", "f")
 	l = scaled(w, s, p)
-	return l, w.lead(l.runAutoscaler, w.beating("n1"))
+	return l, w.lead(l.scaler().Run, w.beating("n1"))
 }
 
 func TestMachinesThatDoNotJoinStopTheBuying(t *testing.T) {
@@ -136,7 +136,7 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 			l := scaled(w, scaling(2, 2), p)
 			l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "n2": true, "n3": true} }
 			ctx, cutOff := context.WithCancel(context.Background())
-			defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"), func(context.Context) error { return w.beating("n3")(ctx) })()
+			defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"), func(context.Context) error { return w.beating("n3")(ctx) })()
 			defer cutOff()
 			w.after(10 * time.Second)
 			meanwhile(w, cutOff)

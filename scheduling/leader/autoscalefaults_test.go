@@ -63,7 +63,7 @@ func TestAnyCallWithoutAnAnswerMayHaveBought(t *testing.T) {
 		w.open("n1")
 		l, p := scaled(w, scaling(2, 50), nil), &hangsOnce{}
 		l.Provider = func(*model.Autoscale) (autoscale.NodeProvider, error) { return p, nil }
-		defer w.lead(l.runAutoscaler, w.beating("n1"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"))()
 		if w.after(time.Hour); p.bought() != 1 || w.lastScale().Steps[0].State != model.ScaleMissing {
 			t.Errorf("%d were asked for: %+v", p.bought(), w.lastScale())
 		}
@@ -82,7 +82,7 @@ func oneTooMany(w *world) (*Leader, *fakeProvider) {
 func TestANodeThatWasNotGivenUpRestsForTheCooldown(t *testing.T) {
 	bubble(t, func(w *world) {
 		l, _ := oneTooMany(w)
-		defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 		if w.after(15 * time.Minute); w.proposed(model.OpDrainNode) != 2 {
 			t.Errorf("drained %d times", w.proposed(model.OpDrainNode))
 		}
@@ -93,7 +93,7 @@ func TestANewLeaderDoesNotGiveItselfUp(t *testing.T) {
 	bubble(t, func(w *world) {
 		l, p := oneTooMany(w)
 		defer w.lead(w.beating("n1"), w.beating("n2"))()
-		stop := w.lead(l.runAutoscaler)
+		stop := w.lead(l.scaler().Run)
 		w.after(11 * time.Second)
 		stop()
 		if step := w.lastScale().Steps[0]; step.State != model.ScaleRemoving || step.Tries == 0 {
@@ -102,7 +102,7 @@ func TestANewLeaderDoesNotGiveItselfUp(t *testing.T) {
 		p.failing, p.requests = 0, nil
 		next := scaled2(w, p)
 		next.Self = "n2"
-		defer w.lead(next.runAutoscaler)()
+		defer w.lead(next.scaler().Run)()
 		if w.after(3 * time.Second); p.bought() != 0 || w.status("n2") != model.NodeReady {
 			t.Errorf("n2 is %s, asked %v", w.status("n2"), p.requests)
 		}
@@ -112,7 +112,7 @@ func TestANewLeaderDoesNotGiveItselfUp(t *testing.T) {
 func TestANodeThatAPersonHasJustDrainedIsKept(t *testing.T) {
 	bubble(t, func(w *world) {
 		l, p := oneTooMany(w)
-		defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 		w.after(3 * time.Second)
 		w.apply(model.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n2", Status: model.NodeDraining, By: "ann"})
 		if w.after(time.Minute); p.bought() != 0 || w.store.Read().Node("n2").StatusSetBy != "ann" {
@@ -139,7 +139,7 @@ func TestNoNodeIsLeftDraining(t *testing.T) {
 	bubble(t, func(w *world) {
 		l, _ := oneTooMany(w)
 		l.Proposer = &refusesOnce{world: w}
-		defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Minute)
 		if first := slices.Collect(w.store.Read().ScaleEvents())[0]; !first.Ended() || w.status("n2") != model.NodeReady {
 			t.Errorf("n2 is %s: %+v", w.status("n2"), first)

@@ -56,7 +56,7 @@ func TestStoppedWorkerReturns(t *testing.T) {
 		w.state.Enroll(w.now(), "w1", model.Format, "*")
 		w.open("n1", "w1")
 		p := &fakeProvider{}
-		defer w.lead(scaled(w, scalingWorkers(1, 1), p).runAutoscaler, w.beating("n1"))()
+		defer w.lead(scaled(w, scalingWorkers(1, 1), p).scaler().Run, w.beating("n1"))()
 		w.after(2 * time.Minute)
 		if n := w.store.Read().Node("w1"); n.Status != model.NodeLeft || n.Removed() || len(p.requests) != 1 {
 			t.Fatalf("after scaling in: %+v, requests %v", n, p.requests)
@@ -96,7 +96,7 @@ func TestWorkersOfOtherTokensAreIgnored(t *testing.T) {
 		w.open("n1", "a1", "a2", "a3", "w1")
 		w.after(time.Second)
 		s := scalingWorkers(2, 2)
-		defer w.lead(scaled(w, s, &fakeProvider{}).runAutoscaler, w.beating("n1"), w.beating("a1"), w.beating("a2"), w.beating("a3"), w.beating("w1"))()
+		defer w.lead(scaled(w, s, &fakeProvider{}).scaler().Run, w.beating("n1"), w.beating("a1"), w.beating("a2"), w.beating("a3"), w.beating("w1"))()
 		for _, id := range []string{"a3", "w1"} { // both enroll while a machine is expected
 			w.after(10 * time.Second)
 			w.state.Enroll(w.now(), id, model.Format, "web")
@@ -126,7 +126,7 @@ func TestIgnoredWorkersStayOnStandby(t *testing.T) {
 		w.open("n1", "a1", "w1")
 		s := scalingWorkers(3, 3)
 		s.Provider, s.Command = model.ProviderStandby, nil
-		defer w.lead(scaled(w, s, nil).runAutoscaler, w.beating("n1"), w.beating("a1"), w.beating("w1"))()
+		defer w.lead(scaled(w, s, nil).scaler().Run, w.beating("n1"), w.beating("a1"), w.beating("w1"))()
 		w.after(10 * time.Minute)
 		if v := w.store.Read(); v.Node("a1").Status != model.NodeStandby || v.Node("w1").Status != model.NodeReady {
 			t.Errorf("a1 is %s and w1 is %s, want only w1 in use", v.Node("a1").Status, v.Node("w1").Status)
@@ -140,7 +140,7 @@ func TestARemovalIsCalledOffOnceItsWorkerIsIgnored(t *testing.T) {
 		w.state.Enroll(w.now(), "w1", model.Format, "*")
 		w.open("n1", "w1")
 		p := &fakeProvider{}
-		defer w.lead(scaled(w, scalingWorkers(1, 1), p).runAutoscaler, w.beating("n1"), w.beating("w1"))()
+		defer w.lead(scaled(w, scalingWorkers(1, 1), p).scaler().Run, w.beating("n1"), w.beating("w1"))()
 		for i := 0; i < 1000 && w.store.Read().Node("w1").Status != model.NodeDraining; i++ {
 			w.after(10 * time.Millisecond)
 		}

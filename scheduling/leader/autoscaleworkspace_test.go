@@ -57,7 +57,7 @@ func TestScaleDownWaitsForWorkspaces(t *testing.T) {
 			l, p := oneTooMany(w)
 			p.failing = 0
 			w.leaveWorkspace("n2", model.AttemptSucceeded)
-			defer w.lead(l.runAutoscaler, w.beating("n1"), w.beating("n2"))()
+			defer w.lead(l.scaler().Run, w.beating("n1"), w.beating("n2"))()
 			w.after(time.Minute)
 			if step := w.lastScale().Steps[0]; step.State != model.ScaleDraining {
 				t.Fatalf("before %s: the step is %+v, want it to be draining", name, step)

@@ -187,7 +187,7 @@ func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
 func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
 	var moves []fsm.FireDecision
-	// undecided is the earliest time of this job that the pass cannot decide, because its schedule is postponed.
+	// undecided is the earliest scheduled time among the job's postponed schedules, which this pass cannot decide.
 	undecided := model.Time(math.MaxInt64)
 	for cur := range p.view.Cursors(key) {
 		if cur.Next == 0 || cur.Next > p.until {

@@ -112,7 +112,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 		l.explainWaits,
 		l.pruneHistory,
 		l.watchWallClock,
-		l.runAutoscaler,
+		l.scaler().Run,
 		l.fenceLostNodes,
 		l.updateNodeFaults,
 		l.assignSuccessDates,

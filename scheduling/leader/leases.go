@@ -51,7 +51,7 @@ type Leases struct {
 	verified int64
 	// nodes maps a node's ID to its lease.
 	nodes map[string]*lease
-	// servers holds the entries of the map nodes that are not known to be workers.
+	// servers is the subset of the nodes field that is not known to be workers.
 	servers map[string]*lease
 	// changed is closed and replaced when a node may have become ready for work.
 	changed chan struct{}
@@ -175,7 +175,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	n := l.leaseOf(node)
 	l.invalidateClocks(n)
 	n.lastHeartbeat, n.heartbeatIncarnation = now, incarnation
-	// Accept registered == n.revoked. It means that one entry holds both the revocation and a later registration.
+	// The two indexes may be equal: one log entry can hold both the revocation and a later registration.
 	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
 		return model.Grant{}
 	}

@@ -9,7 +9,7 @@ var alertMutants = []mutant{
 	},
 	{
 		name: "incident-ends-early", promise: "P10", breaks: "the incident of a burst is resolved while jobs of it still fail",
-		edits: []edit{{"fsm/alert.go", `if a.Incident != "" && firstOf(`, `if a.Incident != "" || firstOf(`}},
+		edits: []edit{{"fsm/alert.go", `if a.Incident != "" && First(`, `if a.Incident != "" || First(`}},
 		test:  "TestBurstSharesAnIncident", in: "./fsm",
 	},
 	{

@@ -23,7 +23,7 @@ const (
 	// collect more commands for the next entry, because every entry costs each server a write and two fsyncs.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
-	// clientDelay is the longest wait for more commands while at least crowd API clients are active. Clients tend to
+	// clientDelay is the longest wait for more commands while many API clients are active (see crowd). Clients tend to
 	// send a new request right after each response, so the proposer waits for one request from each client. The delay
 	// is longer than batchDelay, because a request that a follower forwards takes longer to arrive.
 	clientDelay = 8 * time.Millisecond

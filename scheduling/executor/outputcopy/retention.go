@@ -68,7 +68,10 @@ func (h *Holder) Run(ctx context.Context) error {
 
 func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
-		for entry := range entries(ctx, h.cfg.Dir) {
+		for entry, err := range outputfs.Entries(ctx, h.cfg.Dir) {
+			if err != nil {
+				break // retention removes directories at any time
+			}
 			id, err := strconv.ParseUint(entry.Name(), 10, 64)
 			if err == nil && entry.IsDir() && !yield(id) {
 				return
@@ -80,7 +83,10 @@ func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
 // list returns the copies of a bucket, the oldest first.
 func (h *Holder) list(ctx context.Context, id uint64) (copies []*storedCopy) {
 	seen := map[Name]bool{} // a copy may have both a directory and a pack
-	for entry := range entries(ctx, h.bucketDir(id)) {
+	for entry, err := range outputfs.Entries(ctx, h.bucketDir(id)) {
+		if err != nil {
+			break // retention removes directories at any time
+		}
 		text, isPack := strings.CutSuffix(entry.Name(), outputfs.PackSuffix)
 		name, ok := ParseName(text)
 		if !ok || name.RunIndex>>bucketBits != id || seen[name] || entry.IsDir() == isPack {

@@ -84,24 +84,3 @@ func scanOutput(ctx context.Context, root string, since time.Time, recheck bool)
 		}
 	}
 }
-
-// entries yields the entries of a directory, without holding them all in memory. It ignores errors, because retention
-// removes directories at any time.
-func entries(ctx context.Context, path string) iter.Seq[os.DirEntry] {
-	return func(yield func(os.DirEntry) bool) {
-		dir, err := os.Open(path)
-		if err != nil {
-			return
-		}
-		defer dir.Close()
-		for err == nil && ctx.Err() == nil {
-			var batch []os.DirEntry
-			batch, err = dir.ReadDir(1024)
-			for _, entry := range batch {
-				if !yield(entry) {
-					return
-				}
-			}
-		}
-	}
-}

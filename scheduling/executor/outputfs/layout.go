@@ -101,7 +101,7 @@ func ModifiedSince(ctx context.Context, root string, since time.Time) iter.Seq[A
 	return func(yield func(Attempt) bool) {
 		var visit func(dir string, depth int) bool
 		visit = func(dir string, depth int) bool {
-			for entry, err := range entries(ctx, dir) {
+			for entry, err := range Entries(ctx, dir) {
 				if err != nil {
 					break
 				}
@@ -126,8 +126,8 @@ func isModifiedSince(entry fs.DirEntry, since time.Time) bool {
 	return err != nil || !info.ModTime().Before(since)
 }
 
-// entries yields the entries of a directory without holding them all in memory. An error ends the sequence.
-func entries(ctx context.Context, path string) iter.Seq2[fs.DirEntry, error] {
+// Entries yields the entries of a directory without holding them all in memory. An error ends the sequence.
+func Entries(ctx context.Context, path string) iter.Seq2[fs.DirEntry, error] {
 	return func(yield func(fs.DirEntry, error) bool) {
 		dir, err := os.Open(path)
 		if err != nil {

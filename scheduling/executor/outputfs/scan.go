@@ -60,7 +60,7 @@ func (p *pass) walk(ctx context.Context, name string) (hasOutput bool) {
 	dir := filepath.Join(p.root, name)
 	var own usage
 	empty := true
-	for entry, err := range entries(ctx, dir) {
+	for entry, err := range Entries(ctx, dir) {
 		if err != nil {
 			p.fail(IgnoreMissing(err))
 			return hasOutput
