@@ -32,6 +32,12 @@ var operationsMutants = []mutant{
 		test:    "^TestADeadServerBlocksTheFloor$", in: "./test/e2e",
 	},
 	{
+		name: "votes-below-the-floor", breaks: "a new server lets an older leader give it a vote.",
+		promise: "an older cluster does not depend on a server that cannot work in it.",
+		edits:   []edit{{"cmd/rota/agent/floor.go", "return autopilot.ServerStats{}, errBlocked", "_ = errBlocked"}},
+		test:    "^TestNewServersGetNoVoteInAnOldCluster$", in: "./test/e2e",
+	},
+	{
 		name: "format-rises-without-backup", breaks: "the log format is raised although the backup failed.",
 		promise: "the previous version can restore the state from before an upgrade.",
 		edits:   []edit{{logformatDir + "/backup.go", "return last.err == nil", "return true"}},

@@ -28,7 +28,7 @@ func (f *Tracker) ExplainFloor() string {
 	return text + "; try again in a moment"
 }
 
-// OlderLeader returns the ID of a running voter whose older program can still schedule jobs, if the format cannot be
+// OlderLeader returns a running voter whose older program can still schedule jobs, if the format cannot be
 // raised to the floor. Such a server should lead until the others are upgraded.
 func (f *Tracker) OlderLeader() (voter raft.Server, ok bool) {
 	if known, _ := f.common(model.MinFormat); known >= model.MinFormat {
