@@ -18,6 +18,8 @@ type manualAlarm struct {
 	due, ahead atomic.Int64
 }
 
+func (m *manualAlarm) Wall() model.Time { return m.Now() }
+
 func (m *manualAlarm) Now() model.Time { return m.clock.Now().Add(model.Duration(m.ahead.Load())) }
 
 func (m *manualAlarm) After(d time.Duration) <-chan struct{} {
