@@ -243,7 +243,7 @@ func TestReleasedFiles(t *testing.T) {
 			t.Errorf("%s: %v", filepath.Base(file), err)
 		}
 	}
-	config, err := os.ReadFile(filepath.Join(sources, "cmd/rota/agent/config/file.go"))
+	config, err := os.ReadFile(filepath.Join(sources, "cmd/rota/agent/internal/config/file.go"))
 	if err != nil {
 		t.Fatal(err)
 	}
