@@ -60,7 +60,7 @@ func NewWatcher(cfg Config) *Watcher {
 	}
 }
 
-// RefusedConnection returns what is noted of a node.
+// RefusedConnection returns the recorded refusal of a connection to a node, if there is one.
 func (p *Watcher) RefusedConnection(node string) (RefusedConnection, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

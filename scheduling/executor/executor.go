@@ -38,7 +38,7 @@ type Clock interface {
 
 // Config is what an executor needs. All fields are required unless their comment says otherwise.
 type Config struct {
-	// State is what the executor decides by.
+	// State is the replicated state on which the executor bases its decisions.
 	State       nodestate.State
 	Processes   proc.Processes
 	Clock       Clock

@@ -60,7 +60,7 @@ func (e *Engine) outputDir(ref model.AttemptRef) string {
 // folder to be known as that of a run.
 const clockTolerance = time.Minute
 
-// Stored returns what this node holds of an attempt's output. It returns ErrNoLog if this node knows nothing of the attempt.
+// Stored returns an attempt's output on this node. It returns ErrNoLog if the attempt is unknown to this node.
 func (e *Engine) Stored(ref model.AttemptRef) (proc.Logs, error) {
 	return e.storedIn(e.outputDir(ref), ref)
 }

@@ -148,7 +148,7 @@ func TestNothingStoredIsNoLog(t *testing.T) {
 	})
 }
 
-// readOutput returns what is stored of the streams of an attempt, one after the other.
+// readOutput returns the stored output of an attempt's streams, concatenated.
 func (e *Engine) readOutput(ref model.AttemptRef, streams ...proc.Stream) (io.ReadCloser, error) {
 	logs, err := e.Stored(ref)
 	var text bytes.Buffer

@@ -157,7 +157,8 @@ func TestAutoscale(t *testing.T) {
 			turns++
 		}
 		for _, step := range e.Steps {
-			if steps++; step.State != model.ScaleDone {
+			steps++
+			if step.State != model.ScaleDone {
 				t.Errorf("step %+v", step)
 			}
 		}

@@ -25,8 +25,8 @@ type estate struct {
 	load          *load
 	notes         *notes
 	hook          *hookServer
-	// out is in maintenance; holder runs the run long, whose task waits for the gate
-	// of the notes; last is the one that led when these were chosen. A single server has no out.
+	// out is the server in maintenance, or nil if there is only one server. holder executes the run named by long, whose
+	// task waits for the gate in notes. last was the leader when these servers were chosen.
 	out, holder, last *cluster.Node
 	long              string
 	// greeted was started with the idempotency key greetKey.

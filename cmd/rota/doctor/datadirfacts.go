@@ -51,7 +51,7 @@ func agentRuns(dataDir string) (bool, error) {
 	return false, err
 }
 
-// workerIdentity is what the data directory of a worker says about it. It contains no secret.
+// workerIdentity is the identity that is stored in a worker's data directory, without its secret key.
 type workerIdentity struct {
 	// ID is the node ID. It is empty if no worker has started on the directory.
 	ID string

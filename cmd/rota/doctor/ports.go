@@ -104,11 +104,11 @@ func checkPorts(ctx context.Context, m *machine) []Finding {
 		switch {
 		case c.err == nil, errors.Is(c.err, syscall.EADDRNOTAVAIL): // the address is to blame
 		case errors.Is(c.err, syscall.EADDRINUSE):
-			who, cure := ports.Holder(c.network, net.ParseIP(m.cfg.Bind), c.port).String(), fmt.Sprintf("stop it, or set another %s on all nodes", c.flag)
-			if who == "" {
-				who, cure = "another program", fmt.Sprintf("ss -lnp '( sport = :%d )' as root shows it; stop it, or set another %s on all nodes", c.port, c.flag)
+			holder, fix := ports.Holder(c.network, net.ParseIP(m.cfg.Bind), c.port).String(), fmt.Sprintf("stop it, or set another %s on all nodes", c.flag)
+			if holder == "" {
+				holder, fix = "another program", fmt.Sprintf("ss -lnp '( sport = :%d )' as root shows it; stop it, or set another %s on all nodes", c.port, c.flag)
 			}
-			found = append(found, fail(cure, "%s is in use by %s", c, who))
+			found = append(found, fail(fix, "%s is in use by %s", c, holder))
 		case errors.Is(c.err, fs.ErrPermission):
 			found = append(found, fail("choose a port above 1023 as "+c.flag, "%s: this user is not allowed to listen on it", c))
 		default:

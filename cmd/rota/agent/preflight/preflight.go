@@ -23,8 +23,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// Check verifies, before an agent makes room for this program, that it can run with the settings: once
-// that agent is gone, a new one that fails takes the jobs with it. version is that of this program.
+// Check verifies that this program, of the given version, can run with the settings. It is called before the running agent
+// is replaced, because the node's jobs are stopped if the new agent then fails to start.
 func Check(ctx context.Context, cfg config.Config, dataDir, version string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil

@@ -26,7 +26,8 @@ func Cut(text string, cells int) string {
 		return ""
 	}
 	for clusters := uniseg.NewGraphemes(text); clusters.Next(); {
-		if cells -= clusters.Width(); cells < 1 {
+		cells -= clusters.Width()
+		if cells < 1 {
 			end, _ := clusters.Positions()
 			return text[:end] + "…"
 		}
