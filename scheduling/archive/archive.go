@@ -3,12 +3,8 @@ package archive
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"io/fs"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -72,36 +68,11 @@ func Open(cfg Config) *Archive {
 	a := &Archive{cfg: cfg, codec: newCodec(), wake: make(chan struct{}, 1), stop: make(chan struct{}), stopped: make(chan struct{})}
 	a.queue.written = make(chan struct{})
 	a.expired = a.loadExpiry()
-	a.openErr = a.openFiles()
+	a.removeTemporary()
+	a.openNewFiles(func(fs.FileInfo) bool { return true })
 	cfg.Store.SetArchiver(a)
 	go a.writeQueue()
 	return a
-}
-
-func (a *Archive) openFiles() error {
-	entries, err := os.ReadDir(a.cfg.Dir)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	var errs []error
-	for _, entry := range entries {
-		path := filepath.Join(a.cfg.Dir, entry.Name())
-		switch filepath.Ext(path) {
-		case tempSuffix:
-			_ = os.Remove(path) // it only takes space
-		case fileSuffix:
-			s, err := a.openFile(path)
-			switch {
-			case errors.Is(err, errDamaged):
-				a.moveAside(path, err)
-			case err != nil:
-				errs = append(errs, fmt.Errorf("%s: %w", path, err))
-			default:
-				a.replace(nil, &s)
-			}
-		}
-	}
-	return errors.Join(errs...)
 }
 
 // replace removes the segment of a file, unless old is nil, and adds a segment, unless next is nil.
@@ -119,6 +90,13 @@ func (a *Archive) replace(old *file, next *segment) {
 		return cmp.Or(cmp.Compare(x.Cluster, y.Cluster), cmp.Compare(x.After, y.After))
 	})
 	a.segments = segments
+}
+
+// all returns the segments, including those whose files are known to be damaged. The caller must not change the slice.
+func (a *Archive) all() []segment {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.segments
 }
 
 // current returns the segments whose files are not known to be damaged.

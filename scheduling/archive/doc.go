@@ -7,8 +7,9 @@
 // # Failures
 //
 // Nothing in this package blocks Apply or stops an agent. If the files cannot be written, records wait in a bounded
-// queue, and are dropped beyond its bound. A damaged file is set aside. Both leave a gap in the covered parts of the log,
-// which [Reader.Loss] reports until it has been filled.
+// queue, and are dropped beyond its bound. A damaged file is set aside, and a file that another program has deleted or
+// changed is no longer written. Each of these leaves a gap in the covered parts of the log, which [Reader.Loss] reports
+// until it has been filled.
 //
 // # Files
 //

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"go.etcd.io/bbolt"
@@ -75,10 +74,16 @@ func (a *Archive) applyErasures(ctx context.Context) error {
 		}
 		errs = append(errs, err)
 	}
-	for _, path := range a.damagedFiles() { // they cannot be rewritten
+	for _, path := range a.pathsWith(damagedSuffix) { // they cannot be rewritten
 		errs = append(errs, os.Remove(path))
 	}
 	return errors.Join(errs...)
+}
+
+// hasUnerasedFile reports whether a file of the lineage has not been checked against the latest erasure.
+func (a *Archive) hasUnerasedFile(latest uint64) bool {
+	lineage := lineageOf(a.cfg.Store.Read())
+	return slices.ContainsFunc(a.current(), func(s segment) bool { return max(s.Erased, s.erased) < latest && isOfLineage(&s, lineage) })
 }
 
 func isOfLineage(s *segment, lineage []model.LogRange) bool {
@@ -121,12 +126,14 @@ func (a *Archive) rewrite(ctx context.Context, old segment, x *erasures) error {
 	}
 	err = a.copyRecords(ctx, &segments[i], &next, x)
 	if err == nil {
-		err = a.publish(next.file, old.path)
+		err = os.Rename(next.path, segments[i].path)
 	}
 	if err != nil {
 		next.discard()
 		return err
 	}
+	next.name, next.path = old.name, segments[i].path
+	a.syncDir()
 	a.replace(old.file, &next)
 	return nil
 }
@@ -150,14 +157,4 @@ func (a *Archive) copyRecords(ctx context.Context, from, to *segment, x *erasure
 		resume = next
 	}
 	return nil
-}
-
-func (a *Archive) damagedFiles() (paths []string) {
-	entries, _ := os.ReadDir(a.cfg.Dir) // the writer reports a directory that cannot be used
-	for _, entry := range entries {
-		if filepath.Ext(entry.Name()) == damagedSuffix {
-			paths = append(paths, filepath.Join(a.cfg.Dir, entry.Name()))
-		}
-	}
-	return paths
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"sort"
 
@@ -88,7 +87,7 @@ func (a *Archive) Export(ctx context.Context, r Request) (Chunk, error) {
 		a.sync(ctx)
 	}
 	s := find()
-	if s == nil || r.Resume != nil && (r.Resume.File != filepath.Base(s.path) || r.Resume.Erased != s.Erased || r.Resume.Block > s.Blocks) {
+	if s == nil || r.Resume != nil && (r.Resume.File != s.name || r.Resume.Erased != s.Erased || r.Resume.Block > s.Blocks) {
 		return Chunk{}, fmt.Errorf("the archived records after index %d: %w", r.Range.After, model.ErrNotFound)
 	}
 	b, resume, err := a.readBatch(s, intersect(r.Range, s.LogRange), r.Resume)
@@ -113,7 +112,7 @@ func (a *Archive) readBatch(s *segment, r model.LogRange, resume *Position) (b *
 		}
 		for size := 0; err == nil && at.Block <= s.Blocks; {
 			var record fsm.Record
-			after := Position{File: filepath.Base(s.path), Erased: s.Erased}
+			after := Position{File: s.name, Erased: s.Erased}
 			record, after.Block, after.Piece, err = blocks.record(at.Block, at.Piece, true)
 			if err != nil || record.Index > r.Last {
 				break

@@ -165,12 +165,15 @@ func TestADamagedFileIsSetAsideAndFetchedAgain(t *testing.T) {
 		writeFile(t, path, map[bool][]byte{true: whole, false: damaged}[isOpen])
 		s.open()
 		writeFile(t, path, damaged)
+		for i := range s.segments { // a failing disk does not change the file's time
+			s.segments[i].noteWritten()
+		}
 		s.runs() // it must survive what it reads
 		for _, file := range s.current() {
 			s.verify(t.Context(), file.file)
 		}
 		s.setAsideDamaged()
-		noticed += len(s.damagedFiles())
+		noticed += len(s.pathsWith(damagedSuffix))
 		s.fillFrom(other.peer("other"))
 		s.wantRuns(records)
 	}
@@ -298,8 +301,8 @@ func TestALargeFileIsCheckedBeforeItIsWritten(t *testing.T) {
 	s.open()
 	s.write(runAt(5000, jobs[0], model.RunSucceeded))
 	s.setAsideDamaged()
-	if got, loss := s.runs(); len(got) != 1 || loss.Gap == 0 || len(s.damagedFiles()) != 1 {
-		t.Errorf("%d runs, loss %+v, damaged files %v", len(got), loss, s.damagedFiles())
+	if got, loss := s.runs(); len(got) != 1 || loss.Gap == 0 || len(s.pathsWith(damagedSuffix)) != 1 {
+		t.Errorf("%d runs, loss %+v, damaged files %v", len(got), loss, s.pathsWith(damagedSuffix))
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"runtime/debug"
-	"strings"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -17,7 +16,6 @@ import (
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 
-	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -102,7 +100,8 @@ func (b bounds) intersect(other bounds) bounds {
 
 // file is an open file of the archive.
 type file struct {
-	path string
+	// name is the beginning of the file's name, which stays the same when the file is renamed.
+	name string
 	db   *bbolt.DB
 	// damage is the first damage that was found. The file is not used afterwards.
 	damage atomic.Pointer[error]
@@ -118,7 +117,10 @@ type file struct {
 type segment struct {
 	*file
 	meta
+	path string
 	size int64
+	// stat describes the file as this server has left it.
+	stat fs.FileInfo
 }
 
 func (a *Archive) fileLimit() int64 { return min(a.cfg.MaxSize/10, maxFileBytes) }
@@ -159,9 +161,9 @@ func (f *file) guardLocks(run func() error) error {
 }
 
 // checkTree checks the structure of the file, which must not be written meanwhile.
-func (f *file) checkTree() error {
-	err := f.guard(func() error { return asDamage(boltfile.Check(f.path)) })
-	f.checked.Store(err == nil)
+func (s *segment) checkTree() error {
+	err := s.guard(func() error { return asDamage(boltfile.Check(s.path)) })
+	s.checked.Store(err == nil)
 	return err
 }
 
@@ -190,7 +192,7 @@ func (f *file) close() {
 	}
 }
 
-func (a *Archive) openDB(f *file) error {
+func (a *Archive) openDB(f *segment) error {
 	options := &bbolt.Options{Timeout: time.Second, NoSync: a.cfg.NoSync, NoGrowSync: a.cfg.NoSync}
 	if info, err := os.Stat(f.path); err == nil && info.Size() < a.fileLimit() {
 		options.InitialMmapSize = int(a.fileLimit() + a.fileLimit()/4) // a larger mapping would have to wait for all readers
@@ -219,12 +221,12 @@ func (a *Archive) openFile(path string) (s segment, err error) {
 	if err != nil {
 		return s, err
 	}
-	s = segment{file: &file{path: path}, size: info.Size()}
+	s = segment{file: &file{name: nameOf(path)}, path: path, size: info.Size(), stat: info}
 	if s.size <= checkAtOpenBytes {
 		err = s.checkTree()
 	}
 	if err == nil {
-		err = a.openDB(s.file)
+		err = a.openDB(&s)
 	}
 	if err == nil {
 		err = s.view(func(tx *bbolt.Tx) (err error) {
@@ -241,6 +243,7 @@ func (a *Archive) openFile(path string) (s segment, err error) {
 	if err != nil {
 		s.close()
 	}
+	s.noteWritten() // opening may write
 	return s, err
 }
 
@@ -261,9 +264,9 @@ func (a *Archive) createFile(m meta) (segment, error) {
 	if err != nil {
 		return segment{}, err
 	}
-	s := segment{file: &file{path: empty.Name()}, meta: m}
+	s := segment{file: &file{name: nameOf(empty.Name())}, path: empty.Name(), meta: m}
 	s.checked.Store(true)
-	err = errors.Join(empty.Close(), a.openDB(s.file))
+	err = errors.Join(empty.Close(), a.openDB(&s))
 	if err == nil {
 		err = s.db.Update(func(tx *bbolt.Tx) error {
 			for _, name := range bucketNames {
@@ -277,6 +280,7 @@ func (a *Archive) createFile(m meta) (segment, error) {
 	if err != nil {
 		s.discard()
 	}
+	s.noteWritten()
 	return s, err
 }
 
@@ -284,24 +288,9 @@ func writeMeta(tx *bbolt.Tx, m *meta) error {
 	return tx.Bucket([]byte(metaBucket)).Put([]byte(metaBucket), seal([]byte(metaBucket), model.Marshal(m)))
 }
 
-// publish gives a new file its final name, which is path unless that is empty.
-func (a *Archive) publish(f *file, path string) error {
-	if path == "" {
-		path = strings.TrimSuffix(f.path, tempSuffix) + fileSuffix
-	}
-	if err := os.Rename(f.path, path); err != nil {
-		return err
-	}
-	f.path = path
-	if !a.cfg.NoSync {
-		_ = atomicfile.SyncDir(a.cfg.Dir) // if the name is lost, the file's records are fetched again
-	}
-	return nil
-}
-
-func (f *file) discard() {
-	f.close()
-	_ = os.Remove(f.path) // the next start removes it otherwise
+func (s *segment) discard() {
+	s.close()
+	_ = os.Remove(s.path) // the next start removes it otherwise
 }
 
 func checksum(key, value []byte) uint32 {

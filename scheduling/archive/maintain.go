@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// maintainEvery is the interval of the checks for gaps, damage, erasures and expiry. They need no I/O unless they find
+	// maintainEvery is the interval of the checks for gaps, damage, erasures and expiry. They read no file unless they find
 	// something.
 	maintainEvery = 5 * time.Second
 	// retryErasureEvery is the pause after a file could not be rewritten.
@@ -95,14 +95,15 @@ func (a *Archive) maintain(ctx context.Context) {
 	var erased uint64
 	var retryAt time.Time
 	expireEvery, expiredAt := min(maxExpireEvery, a.cfg.MaxAge/20), time.Now()
+	checkDirectory := a.watchDirectory()
 	for tick.Wait(ctx, maintainEvery) {
-		a.setAsideDamaged()
+		checkDirectory()
 		if a.expire(time.Since(expiredAt) >= expireEvery) {
 			expiredAt = time.Now()
 		}
 		a.closeRetired(keepRetiredFor)
 		latest := latestErasure(a.cfg.Store.Settings())
-		if latest == erased || time.Now().Before(retryAt) {
+		if latest == erased && !a.hasUnerasedFile(latest) || time.Now().Before(retryAt) {
 			continue
 		}
 		err := a.applyErasures(ctx)
@@ -136,7 +137,7 @@ func (a *Archive) expire(byAge bool) (tooOld bool) {
 	defer a.writing.Unlock()
 	v, now := a.cfg.Store.Read(), a.cfg.Now()
 	lineage := lineageOf(v)
-	segments := slices.DeleteFunc(a.current(), func(s segment) bool { return !isOfLineage(&s, lineage) })
+	segments := a.removeOlderCopies(slices.DeleteFunc(a.current(), func(s segment) bool { return !isOfLineage(&s, lineage) }))
 	newest := func(s segment) model.Time { return max(cmp.Or(s.Newest, s.Updated), s.Opened) } // a row can leave memory very late
 	slices.SortStableFunc(segments, func(x, y segment) int { return cmp.Compare(newest(x), newest(y)) })
 	var size int64
@@ -150,39 +151,10 @@ func (a *Archive) expire(byAge bool) (tooOld bool) {
 			break
 		}
 		a.noteExpired(s.LogRange, max(s.Newest, s.Opened))
-		a.replace(s.file, nil)
+		a.remove(&s)
 		size -= s.size
-		if err := os.Remove(s.path); err != nil {
-			a.cfg.Logger.Warn("cannot remove an expired file of the archive; remove it by hand", "file", s.path, "error", err)
-		}
 	}
 	return tooOld
-}
-
-// setAsideDamaged removes the files in which damage has been found from the archive, so that their ranges are fetched.
-func (a *Archive) setAsideDamaged() {
-	a.writing.Lock()
-	defer a.writing.Unlock()
-	a.mu.Lock()
-	segments := a.segments
-	a.mu.Unlock()
-	for _, s := range segments {
-		if damage := s.damage.Load(); damage != nil {
-			a.replace(s.file, nil)
-			a.moveAside(s.path, *damage)
-		}
-	}
-}
-
-// maxDamagedFiles bounds the space that files take after they were set aside.
-const maxDamagedFiles = 2
-
-func (a *Archive) moveAside(path string, damage error) {
-	if earlier := a.damagedFiles(); len(earlier) >= maxDamagedFiles {
-		_ = os.Remove(earlier[0]) // it only takes space
-	}
-	err := os.Rename(path, path+damagedSuffix)
-	a.cfg.Logger.Warn("a file of the archive is damaged; setting it aside, and fetching its records from another server", "file", path, "error", errors.Join(damage, err))
 }
 
 type retiredFile struct {
@@ -224,15 +196,14 @@ func (a *Archive) verifyFiles(ctx context.Context) {
 // verify checks the tree of a file, its checksums and its number of keys. It records damage in the file.
 func (a *Archive) verify(ctx context.Context, f *file) {
 	a.writing.Lock()
-	inUse := slices.ContainsFunc(a.current(), func(s segment) bool { return s.file == f })
-	if inUse {
-		_ = f.checkTree()
-	}
+	segments := a.current()
+	i := slices.IndexFunc(segments, func(s segment) bool { return s.file == f })
+	usable := i >= 0 && segments[i].checkUnchanged() == nil && segments[i].checkTree() == nil
 	a.writing.Unlock()
-	if !inUse {
+	if !usable {
 		return
 	}
-	defer boltfile.ReleaseMapping(f.path)
+	defer boltfile.ReleaseMapping(segments[i].path)
 	_ = f.view(func(tx *bbolt.Tx) error {
 		m, err := readMeta(tx)
 		keys := -1 // that of the description

@@ -107,7 +107,7 @@ func openRecorded(t *testing.T, name string) (s *server, listing string) {
 	s = newServer(t, func(cfg *Config) { writeFile(t, filepath.Join(cfg.Dir, "recorded"+fileSuffix), data) })
 	s.skipTo(since + recordedRows)
 	if s.Err() != nil || len(s.current()) != 1 {
-		t.Fatalf("opening %s: error %v, damaged files %v", name, s.Err(), s.damagedFiles())
+		t.Fatalf("opening %s: error %v, damaged files %v", name, s.Err(), s.pathsWith(damagedSuffix))
 	}
 	return s, string(text)
 }

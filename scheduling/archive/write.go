@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"iter"
 	"maps"
-	"os"
 	"slices"
 	"sort"
 	"time"
@@ -104,11 +103,13 @@ func (a *Archive) storePiece(b *batch) error {
 	}
 	if i >= 0 {
 		s := &segments[i]
-		if err := a.appendTo(s, b, erasures); err != nil {
-			return err
+		err := a.appendTo(s, b, erasures)
+		if err == nil {
+			renamed := a.publish(s)
+			err = cmp.Or(s.checkUnchanged(), renamed) // the file may have been deleted during the write
 		}
 		a.replace(s.file, s)
-		return nil
+		return err
 	}
 	s, err := a.createFile(meta{Format: fileFormat, LogRange: model.LogRange{Cluster: b.Cluster, After: b.After, Last: b.After}, Opened: b.at, Erased: erasures.latest})
 	if err != nil {
@@ -116,7 +117,7 @@ func (a *Archive) storePiece(b *batch) error {
 	}
 	err = a.appendTo(&s, b, erasures)
 	if err == nil {
-		err = a.publish(s.file, "")
+		err = a.publish(&s)
 	}
 	if err != nil {
 		s.discard()
@@ -138,22 +139,20 @@ func (a *Archive) appendTo(s *segment, b *batch, erasures *erasures) error {
 	}
 	w.closeBlock()
 	w.meta.Last, w.meta.Partial, w.meta.Updated, w.meta.Began = b.Last, b.partial, now, cmp.Or(w.meta.Began, w.meta.Newest)
-	var err error
-	if !s.checked.Load() {
+	err := s.checkUnchanged()
+	if err == nil && !s.checked.Load() {
 		err = s.checkTree()
 	}
 	if err == nil {
 		err = s.guardLocks(func() error {
 			return s.db.Update(func(tx *bbolt.Tx) error { return cmp.Or(checkMeta(tx, &s.meta), w.commit(tx)) })
 		})
+		s.noteWritten()
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", s.path, err)
 	}
 	s.meta = w.meta
-	if info, err := os.Stat(s.path); err == nil {
-		s.size = info.Size()
-	}
 	return nil
 }
 
