@@ -19,6 +19,8 @@ const (
 	nodeIDFile      = "node-id"
 	incarnationFile = "incarnation"
 	clusterFile     = "cluster-id"
+	// formerClusterFile holds the cluster of an identity that was given up, until the new identity has joined one.
+	formerClusterFile = "former-cluster-id"
 )
 
 // Identity says which node this is, and which life of it.
@@ -87,22 +89,39 @@ func ReadNodeID(dir string) (string, error) {
 	return id, err
 }
 
+// ReadCluster returns the cluster that the node in dir has joined, or "" if there is none. It changes nothing.
+func ReadCluster(dir string) (string, error) { return readUUID(dir, clusterFile) }
+
 // JoinCluster keeps the cluster that the node in dir belongs to from now on. It is on disk when
 // it returns.
-func JoinCluster(dir, cluster string) error { return WriteDurably(dir, clusterFile, cluster) }
-
-// ForgetIdentity has the next start in dir begin as a new node, of no cluster. It reports whether
-// there was one.
-func ForgetIdentity(dir string) (had bool, err error) {
-	// The cluster goes first: a crash in between leaves a node that is told of its own again.
-	for _, name := range []string{clusterFile, nodeIDFile} {
-		err := os.Remove(filepath.Join(dir, name))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return false, fmt.Errorf("forget the node's identity: %w", err)
-		}
-		had = err == nil
+func JoinCluster(dir, cluster string) error {
+	if err := WriteDurably(dir, clusterFile, cluster); err != nil {
+		return err
 	}
-	return had, nil
+	if err := os.Remove(filepath.Join(dir, formerClusterFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("record the node's cluster: %w", err)
+	}
+	return nil
+}
+
+// ForgetIdentity makes the next start in dir that of a new node, of no cluster. It reports whether there was an identity.
+func ForgetIdentity(dir string) (had bool, err error) {
+	// The cluster goes first, so that a new identity never inherits it after a crash.
+	err = os.Rename(filepath.Join(dir, clusterFile), filepath.Join(dir, formerClusterFile))
+	if err == nil || errors.Is(err, fs.ErrNotExist) {
+		err = os.Remove(filepath.Join(dir, nodeIDFile))
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return false, fmt.Errorf("forget the node's identity: %w", err)
+	}
+	return err == nil, nil
+}
+
+// FormerCluster returns the cluster of the identity that ForgetIdentity has given up, or "" if the node has joined a
+// cluster since. It also returns the path of that record.
+func FormerCluster(dir string) (cluster, path string, err error) {
+	cluster, _, err = readIfPresent(dir, formerClusterFile)
+	return cluster, filepath.Join(dir, formerClusterFile), err
 }
 
 // readUUID returns "" when there is no file.

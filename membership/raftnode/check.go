@@ -16,7 +16,10 @@ import (
 // state could not be examined. The node must not be running.
 //
 // Opening the state locks and may repair it, which could disturb an agent that is starting, so Damage opens a copy.
-func Damage(dir string) (reason string, err error) {
+func Damage(dir string, owner Owner) (reason string, err error) {
+	if found, err := exists(dir); !found {
+		return "", err
+	}
 	scratch, err := os.MkdirTemp("", "rota-raft-")
 	if err != nil {
 		return "", err
@@ -25,24 +28,24 @@ func Damage(dir string) (reason string, err error) {
 	if err := copyForCheck(dir, scratch); err != nil {
 		return "", err
 	}
-	err = openAndClose(scratch)
+	err = openAndClose(scratch, owner)
 	if !errors.Is(err, ErrCorrupt) {
 		return "", err
 	}
-	return strings.ReplaceAll(strings.TrimSuffix(err.Error(), ": "+remedy), scratch, dir), nil
+	return strings.ReplaceAll(strings.TrimSuffix(err.Error(), ". "+remedy), scratch, dir), nil
 }
 
-func openAndClose(dir string) error {
-	o, err := openOrCreateOffline(dir, slog.New(slog.DiscardHandler), nil)
+func openAndClose(dir string, owner Owner) error {
+	o, err := openOrCreateOffline(dir, owner, slog.New(slog.DiscardHandler), nil)
 	if err != nil {
 		return err
 	}
 	return o.Close()
 }
 
-// copyForCheck copies the log and the descriptions of the snapshots, as far as they exist.
+// copyForCheck copies the log and the snapshots, as far as they exist.
 func copyForCheck(dir, scratch string) error {
-	names, err := fs.Glob(os.DirFS(dir), snapshotDir+"/*/meta.json")
+	names, err := fs.Glob(os.DirFS(dir), snapshotDir+"/*/*")
 	if err != nil {
 		return err
 	}

@@ -34,6 +34,8 @@ const (
 type Config struct {
 	// ID names the node for ever: a UUID kept in the data directory.
 	ID string
+	// Joined is [Owner.Joined].
+	Joined bool
 	// DataDir holds raft.db and snapshots/. It is made if missing.
 	DataDir string
 	// Transport is closed by Shutdown, and by Open when it fails.
@@ -95,6 +97,8 @@ func FastTimings() Timings {
 		Commit:      300 * time.Millisecond,
 	}
 }
+
+func (c *Config) owner() Owner { return Owner{ID: c.ID, Joined: c.Joined} }
 
 func (c *Config) validate() error {
 	switch {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
@@ -197,8 +199,8 @@ func readAll(path string) ([]byte, error) {
 	}
 	defer bolt.Close()
 	log := &guardedLog{store: bolt}
-	stable := &guardedStable{store: bolt}
-	if err := repair(log, stable, raft.NewInmemSnapshotStore()); err != nil {
+	stable := &guardedStable{store: bolt, guard: newGuard(time.Hour, slog.New(slog.DiscardHandler), func(error) {})}
+	if _, err := repair(log, stable, raft.NewInmemSnapshotStore(), Owner{ID: "node-0"}); err != nil {
 		return nil, err
 	}
 	last, err := log.LastIndex()
@@ -220,7 +222,7 @@ func TestLockedDir(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := startCluster(t, 1, nil)
 		second := newMember(t, c[0].network, "second")
-		second.dir = c[0].dir
+		second.id, second.dir = c[0].id, c[0].dir
 		if err := tryOpen(t, second); !errors.Is(err, ErrLocked) {
 			t.Errorf("second agent on the directory: %v", err)
 		}

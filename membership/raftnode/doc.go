@@ -6,6 +6,10 @@
 //     path and instructions for recovery. A second agent on the same directory gets ErrLocked. A damaged node is not
 //     repaired, because it may have forgotten its votes; it must rejoin as a new node. The check reads the whole log,
 //     which snapshots keep short.
+//   - The state records the node that it belongs to, and its newest snapshot (owner.go). A node therefore never votes with
+//     the state of another node, or without entries that it has acknowledged.
+//   - A log that is deleted, replaced or truncated while the node runs stops the process before the node acknowledges
+//     anything else. A lost snapshot is taken again (watch.go).
 //   - Every log entry and every vote has a checksum, so corrupt data is detected when it is read and is never applied.
 //   - A disk that hangs or fails stops the process through Config.OnFatal. Otherwise, a leader that is blocked in a
 //     write would keep sending heartbeats, and its followers would wait forever. Nothing is written after a failed

@@ -46,4 +46,5 @@ var (
 )
 
 // remedy ends every ErrCorrupt, because the person who reads it has to act.
-const remedy = "stop the agent, move the data directory away, start it again: the node rejoins as a new one"
+const remedy = "To give up this state, move the directory raft out of the data directory and start the agent, " +
+	"which then joins its cluster as a new node. If it was the only server, restore a backup"

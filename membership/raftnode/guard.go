@@ -24,6 +24,8 @@ type guard struct {
 	logger  *slog.Logger
 	onFatal func(error)
 	latency writeLatency
+	// log is checked around each write. It is nil until the stores have been repaired.
+	log *logWatch
 
 	mu       sync.Mutex
 	times    writeTimes
@@ -124,14 +126,24 @@ func (g *guard) do(what string, write func() error) error {
 	if err != nil {
 		return err
 	}
-	err = write()
+	err = g.checked(what, write)
 	g.end(w, err != nil)
-	if err == nil {
-		return nil
+	if err != nil {
+		g.fail(err)
 	}
-	err = writeError(what, err)
-	g.fail(err)
 	return err
+}
+
+// checked runs a write between two checks of the log. The first sees a truncation, which the write could hide by
+// extending the file. The second ensures that the write has reached the file that the next start opens.
+func (g *guard) checked(what string, write func() error) error {
+	if err := g.log.check(); err != nil {
+		return err
+	}
+	if err := write(); err != nil {
+		return writeError(what, err)
+	}
+	return g.log.check()
 }
 
 // doTimed is do for a write of the given size. The duration of a small write is a sample of the disk's latency.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"sync"
 	"sync/atomic"
 
 	"github.com/hashicorp/raft"
@@ -29,7 +30,7 @@ func (s *guardedLog) GetLog(index uint64, out *raft.Log) error {
 	if err == nil || errors.Is(err, raft.ErrLogNotFound) {
 		return err
 	}
-	s.guard.fail(fmt.Errorf("%w: %w: %s", ErrCorrupt, err, remedy))
+	s.guard.fail(fmt.Errorf("%w: %w. %s", ErrCorrupt, err, remedy))
 	s.guard.park()
 	return err
 }
@@ -133,6 +134,9 @@ type guardedSnapshots struct {
 	guard *guard
 	log   *guardedLog
 	cache raft.LogStore // log, behind raft's cache: deletions go through it
+	// stable records the index of each snapshot, while noting is locked.
+	stable *guardedStable
+	noting sync.Mutex
 	// failure is the error of the latest snapshot, or nil if it was written.
 	failure atomic.Pointer[error]
 }
@@ -163,6 +167,13 @@ func (s *guardedSnapshots) Create(version raft.SnapshotVersion, index, term uint
 	return &guardedSink{SnapshotSink: sink, store: s, index: index, term: term}, nil
 }
 
+// note records a durable snapshot. The node may be taking one while it receives another.
+func (s *guardedSnapshots) note(index uint64) error {
+	s.noting.Lock()
+	defer s.noting.Unlock()
+	return s.stable.noteSnapshot(index)
+}
+
 type guardedSink struct {
 	raft.SnapshotSink
 	store       *guardedSnapshots
@@ -180,6 +191,9 @@ func (s *guardedSink) Close() error {
 	}
 	s.store.failure.Store(nil)
 	s.store.guard.noteSnapshot()
+	if err := s.store.note(s.index); err != nil {
+		return err
+	}
 	diverged, err := settle(s.store.log, s.store.cache, s.index, s.term)
 	if err == nil && diverged {
 		err = fmt.Errorf("%w at entry %d: the agent restarts and drops its log", ErrDivergedLog, s.index)

@@ -23,7 +23,7 @@ func TestDivergedSnapshot(t *testing.T) {
 		}
 		last, _ := n.store.LastIndex()
 		snaps := raft.NewInmemSnapshotStore()
-		gs := &guardedSnapshots{SnapshotStore: snaps, guard: n.guard, log: &guardedLog{n.store, n.guard}, cache: &guardedLog{n.store, n.guard}}
+		gs := &guardedSnapshots{SnapshotStore: snaps, guard: n.guard, log: &guardedLog{n.store, n.guard}, cache: &guardedLog{n.store, n.guard}, stable: n.snapshots.stable}
 		conf := n.Raft().GetConfiguration().Configuration()
 
 		sink, err := gs.Create(1, last-1, 1000, conf, 1, n.trans)

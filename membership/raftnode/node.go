@@ -121,6 +121,10 @@ func open(cfg Config) (*Node, error) {
 	n.stopLoops = cancel
 	n.loops.Go(func() { n.followTimings(ctx) })
 	n.loops.Go(func() { n.probeSlowDisk(ctx, stores.Stable) })
+	if cfg.Stores == nil {
+		n.loops.Go(func() { n.watchLog(ctx) })
+		n.loops.Go(func() { n.keepSnapshot(ctx, cfg.DataDir) })
+	}
 	go n.leadership.run(n.raft.CurrentTerm, n.leadershipChanged)
 	return n, nil
 }
@@ -141,18 +145,22 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	}()
 	log := &guardedLog{store: stores.Log, guard: n.guard}
 	stable := &guardedStable{store: stores.Stable, guard: n.guard}
-	err = repair(log, stable, stores.Snapshots)
+	_, err = repair(log, stable, stores.Snapshots, cfg.owner())
 	if errors.Is(err, ErrNoSpace) {
 		return err // what could not be written is no damage
 	}
 	if err != nil {
 		return corruptError(cfg.DataDir, err)
 	}
+	n.guard.log, err = newLogWatch(cfg, stores.Stable)
+	if err != nil {
+		return err
+	}
 	if cfg.Stores == nil {
 		boltfile.ReleaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
 	cache := &logCache{LogStore: log}
-	n.snapshots = &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
+	n.snapshots = &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache, stable: stable}
 	if n.hadState, err = raft.HasExistingState(cache, stable, n.snapshots); err != nil {
 		return fmt.Errorf("raft state: %w", err)
 	}

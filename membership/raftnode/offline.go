@@ -20,6 +20,7 @@ import (
 // is locked until Close.
 type Offline struct {
 	dir    string
+	owner  Owner
 	stores *Stores
 	log    *guardedLog
 	stable *guardedStable
@@ -43,20 +44,20 @@ const offlineStall = time.Minute
 
 // OpenOffline opens the state in dir and checks it as Open does. Its errors wrap ErrCorrupt,
 // ErrLocked or ErrNoSpace where that is the cause, and os.ErrNotExist where there is no state.
-func OpenOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
+func OpenOffline(dir string, owner Owner, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
 	if _, err := os.Stat(filepath.Join(dir, boltName)); err != nil {
 		return nil, fmt.Errorf("raft log: %w", err)
 	}
-	return openOrCreateOffline(dir, logger, library)
+	return openOrCreateOffline(dir, owner, logger, library)
 }
 
 // openOrCreateOffline is like OpenOffline, but creates the state if there is none.
-func openOrCreateOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
-	closeStores, stores, err := openStores(dir, &Config{Library: library})
+func openOrCreateOffline(dir string, owner Owner, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
+	closeStores, stores, err := openStores(dir, &Config{Joined: owner.Joined, Library: library})
 	if err != nil {
 		return nil, err
 	}
-	o := &Offline{dir: dir, stores: stores, close: closeStores, guard: newGuard(offlineStall, logger, func(error) {})}
+	o := &Offline{dir: dir, owner: owner, stores: stores, close: closeStores, guard: newGuard(offlineStall, logger, func(error) {})}
 	o.log, o.stable = &guardedLog{store: stores.Log, guard: o.guard}, &guardedStable{store: stores.Stable, guard: o.guard}
 	go o.guard.run()
 	if err := o.settle(); err != nil {
@@ -66,23 +67,12 @@ func openOrCreateOffline(dir string, logger *slog.Logger, library hclog.Logger) 
 }
 
 // settle checks everything that is there, and finds the newest snapshot.
-func (o *Offline) settle() error {
-	err := repair(o.log, o.stable, o.stores.Snapshots)
+func (o *Offline) settle() (err error) {
+	o.newest, err = repair(o.log, o.stable, o.stores.Snapshots, o.owner)
 	if err != nil && !errors.Is(err, ErrNoSpace) {
 		return corruptError(o.dir, err)
 	}
-	if err != nil {
-		return err
-	}
-	list, err := o.stores.Snapshots.List()
-	if err != nil {
-		return fmt.Errorf("list snapshots: %w", err)
-	}
-	o.newest = nil
-	if len(list) > 0 {
-		o.newest = list[0]
-	}
-	return nil
+	return err
 }
 
 // Replay brings the state machine to the end of the log, whatever of it was committed: nobody

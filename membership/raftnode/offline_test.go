@@ -30,7 +30,7 @@ func survivor(t *testing.T) (*member, []string) {
 
 func openOffline(t *testing.T, m *member) (*Offline, *listFSM, Position) {
 	t.Helper()
-	o, err := OpenOffline(m.dir, testLogger(t), nil)
+	o, err := OpenOffline(m.dir, Owner{ID: m.id}, testLogger(t), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +67,7 @@ func TestBeginAnew(t *testing.T) {
 		if len(p.Servers) != 3 || p.Index == 0 || p.Term == 0 || p.Written.IsZero() || !slices.Equal(machine.list(), items) {
 			t.Errorf("position %+v, state %v; want three servers and %v", p, machine.list(), items)
 		}
-		if _, err := OpenOffline(m.dir, testLogger(t), nil); !errors.Is(err, ErrLocked) {
+		if _, err := OpenOffline(m.dir, Owner{ID: m.id}, testLogger(t), nil); !errors.Is(err, ErrLocked) {
 			t.Errorf("a folder in use: %v", err)
 		}
 		if err := errors.Join(o.BeginAnew(machine, p, m.server()), o.Close()); err != nil {
@@ -99,13 +99,13 @@ func TestBeginAnewCutShort(t *testing.T) {
 
 func TestOfflineNeedsAState(t *testing.T) {
 	dir := tempDir(t)
-	if _, err := OpenOffline(dir, testLogger(t), nil); !errors.Is(err, os.ErrNotExist) {
+	if _, err := OpenOffline(dir, Owner{ID: "n"}, testLogger(t), nil); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("an empty folder: %v", err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, boltName), []byte("damaged"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := OpenOffline(dir, testLogger(t), nil); !errors.Is(err, ErrCorrupt) {
+	if _, err := OpenOffline(dir, Owner{ID: "n"}, testLogger(t), nil); !errors.Is(err, ErrCorrupt) {
 		t.Errorf("a damaged log: %v", err)
 	}
 }

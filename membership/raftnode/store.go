@@ -25,6 +25,8 @@ const (
 	boltName    = "raft.db"
 	lockName    = "raft.lock"
 	snapshotDir = "snapshots"
+	// snapshotState is the file with the contents of a snapshot, as raft.FileSnapshotStore names it.
+	snapshotState = "state.bin"
 
 	lockTimeout = time.Second
 	lockRetry   = 20 * time.Millisecond
@@ -39,7 +41,7 @@ func openStores(dir string, cfg *Config) (func() error, *Stores, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	bolt, err := openBoltDir(dir)
+	bolt, err := openBoltDir(dir, cfg.Joined)
 	if err != nil {
 		lock.Close()
 		return nil, nil, err
@@ -85,20 +87,22 @@ func lockedError(dir string) error {
 }
 
 func corruptError(path string, err error) error {
-	return fmt.Errorf("%w: %s: %w: %s", ErrCorrupt, path, err, remedy)
+	return fmt.Errorf("%w: %s: %w. %s", ErrCorrupt, path, err, remedy)
 }
 
 // openBoltDir opens raft.db in dir, or makes it. It is made beside its name and
 // renamed, so that a file that is empty or cut short is damage and never a
 // first start that was interrupted.
-func openBoltDir(dir string) (*raftboltdb.BoltStore, error) {
+func openBoltDir(dir string, joined bool) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, boltName)
-	_, err := os.Stat(path)
-	if errors.Is(err, os.ErrNotExist) {
-		err = createBolt(dir, path)
-	}
+	found, err := Exists(dir, nil, joined)
 	if err != nil {
-		return nil, fmt.Errorf("raft log: %w", err)
+		return nil, err
+	}
+	if !found {
+		if err := createBolt(dir, path); err != nil {
+			return nil, fmt.Errorf("raft log: %w", err)
+		}
 	}
 	if err := boltfile.Check(path); err != nil {
 		return nil, corruptError(path, err)
@@ -107,13 +111,6 @@ func openBoltDir(dir string) (*raftboltdb.BoltStore, error) {
 }
 
 func createBolt(dir, path string) error {
-	old, err := os.ReadDir(filepath.Join(dir, snapshotDir))
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return err
-	}
-	if len(old) > 0 {
-		return corruptError(path, errors.New("the file is missing while snapshots are there"))
-	}
 	tmp := path + ".new"
 	if err := os.Remove(tmp); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -185,36 +182,68 @@ func removeTemporary(dir string) error {
 	return nil
 }
 
-// repair settles the log with the newest snapshot and then checks every entry
-// that raft will read, and the vote.
-func repair(log *guardedLog, stable *guardedStable, snaps raft.SnapshotStore) error {
-	list, err := snaps.List()
+// repair checks that the stores belong to owner, and have everything that it has acknowledged. It settles the log with
+// the snapshot from which Raft will start, and returns that snapshot, or nil if there is none.
+func repair(log *guardedLog, stable *guardedStable, snaps raft.SnapshotStore, owner Owner) (*raft.SnapshotMeta, error) {
+	if err := claim(log, stable, snaps, owner); err != nil {
+		return nil, err
+	}
+	newest, err := newestReadable(snaps)
 	if err != nil {
-		return fmt.Errorf("list snapshots: %w", err)
+		return nil, err
 	}
 	var covered uint64
-	if len(list) > 0 {
-		covered = list[0].Index
-		diverged, err := settle(log, log, covered, list[0].Term)
-		if err != nil {
-			return err
-		}
-		if diverged {
-			if err := log.DeleteRange(0, ^uint64(0)); err != nil {
-				return err
-			}
+	if newest != nil {
+		covered = newest.Index
+		if err := startFrom(log, stable, newest); err != nil {
+			return nil, err
 		}
 	}
 	for _, key := range []string{"CurrentTerm", "LastVoteTerm", "LastVoteCand"} {
 		if _, err := stable.Get([]byte(key)); errors.Is(err, errSum) {
-			return err
+			return nil, err
 		}
 	}
-	return checkEntries(log, covered)
+	needed, err := stable.snapshotIndex()
+	if err != nil {
+		return nil, err
+	}
+	return newest, checkEntries(log, covered, needed)
 }
 
-// checkEntries demands that every entry after covered is there and whole.
-func checkEntries(log *guardedLog, covered uint64) error {
+// newestReadable returns the newest snapshot whose checksum is right, or nil if there are no snapshots.
+func newestReadable(snaps raft.SnapshotStore) (*raft.SnapshotMeta, error) {
+	list, err := snaps.List()
+	if err != nil {
+		return nil, fmt.Errorf("list snapshots: %w", err)
+	}
+	var damage error
+	for _, meta := range list {
+		_, source, err := snaps.Open(meta.ID)
+		if err == nil {
+			return meta, source.Close()
+		}
+		if damage == nil {
+			damage = fmt.Errorf("%s cannot be read: %w", filepath.Join(snapshotDir, meta.ID, snapshotState), err)
+		}
+	}
+	return nil, damage
+}
+
+// startFrom records a snapshot, and drops the entries that do not fit it.
+func startFrom(log *guardedLog, stable *guardedStable, snapshot *raft.SnapshotMeta) error {
+	if err := stable.noteSnapshot(snapshot.Index); err != nil {
+		return err
+	}
+	diverged, err := settle(log, log, snapshot.Index, snapshot.Term)
+	if err != nil || !diverged {
+		return err
+	}
+	return log.DeleteRange(0, ^uint64(0))
+}
+
+// checkEntries checks that every entry after covered is present and intact, at least up to needed.
+func checkEntries(log *guardedLog, covered, needed uint64) error {
 	first, err := log.FirstIndex()
 	if err != nil {
 		return err
@@ -223,8 +252,8 @@ func checkEntries(log *guardedLog, covered uint64) error {
 	if err != nil {
 		return err
 	}
-	if first > covered+1 {
-		return fmt.Errorf("entries %d to %d are missing", covered+1, first-1)
+	if first > covered+1 || max(covered, last) < needed {
+		return fmt.Errorf("entries %d to %d are missing, because their snapshot in %s/ is lost or damaged", covered+1, max(first, needed+1)-1, snapshotDir)
 	}
 	var entry raft.Log
 	for i := max(first, 1); i <= last; i++ {

@@ -4,6 +4,34 @@ const raftnodeDir = "membership/raftnode"
 
 var raftMutants = []mutant{
 	{
+		name: "votes-with-foreign-state", breaks: "a server starts on the Raft state of another server.",
+		promise: "nothing acknowledged is lost (P1).",
+		edits:   []edit{{raftnodeDir + "/owner.go", "if recorded != id {", "if false {"}},
+		test:    "^TestWipedVoterIsNobody$", in: "./test/sim",
+	},
+	{
+		name: "votes-without-snapshot", breaks: "a server starts although it has lost the snapshot that replaced its log.",
+		promise: "nothing acknowledged is lost (P1).",
+		edits:   []edit{{raftnodeDir + "/store.go", " || max(covered, last) < needed", ""}},
+		test:    "^TestWipedVoterIsNobody$", in: "./test/sim",
+	},
+	{
+		name: "identity-outlives-state", breaks: "a server keeps its identity when its Raft state is gone.",
+		promise: "nothing acknowledged is lost (P1).",
+		edits: []edit{
+			{"cmd/rota/agent/open.go", "\tif !hasState {\n", "\tif false {\n"},
+			{raftnodeDir + "/owner.go", "if joined || len(snapshots) > 0 {", "if len(snapshots) > 0 {"},
+			{raftnodeDir + "/owner.go", "if owner.Joined && !used {", "if false && !used {"},
+		},
+		test: "^TestWipedVoterIsNobody$", in: "./test/sim",
+	},
+	{
+		name: "writes-to-deleted-log", breaks: "a server acknowledges an entry although its log was deleted during the write.",
+		promise: "nothing acknowledged is lost (P1).",
+		edits:   []edit{{raftnodeDir + "/guard.go", "return g.log.check()", "return nil"}},
+		test:    "^TestLogDeletedDuringWrite$", in: "./" + raftnodeDir,
+	},
+	{
 		name: "quorum-counts-non-voters", breaks: "a quorum check counts the responses of servers that have no vote.",
 		promise: "a deposed leader grants no lease and serves no consistent read (P3).",
 		edits: []edit{{raftnodeDir + "/contact.go", "\t\tif s.Suffrage != raft.Voter {\n\t\t\tcontinue\n\t\t}\n\t\tvoters++\n",

@@ -56,13 +56,17 @@ func (g *generator) powerOf(v string, at time.Duration) {
 	g.add(end, "start", v)
 }
 
-// wipe has a machine come back with an empty disk; a second one would take the majority with it.
+// wipe has a machine come back with an empty disk, or without its Raft state. A second one would take the majority with it.
 func (g *generator) wipe(at time.Duration) {
 	if g.wiped {
 		return
 	}
 	g.wiped = true
-	g.away(at, "wipe", "start")
+	verb := "wipe"
+	if at.Milliseconds()%2 == 1 { // drawing a number would change the rest of every known seed's schedule
+		verb = "empty-raft"
+	}
+	g.away(at, verb, "start")
 }
 
 // move has a machine come back at another address.

@@ -56,12 +56,20 @@ func (n *Node) mono() int64 { return int64(time.Since(n.cluster.start)) - n.boot
 
 // Start starts an agent on the host, and the machine if need be.
 func (n *Node) Start() {
+	n.cluster.t.Helper()
+	if err := n.start(); err != nil {
+		n.cluster.t.Fatalf("starting %s: %v", n.Name, err)
+	}
+}
+
+// start is like Start, but returns the error of a server that refuses to start.
+func (n *Node) start() error {
 	c := n.cluster
 	c.t.Helper()
 	n.Boot()
 	if n.isWorker {
 		n.startWorker()
-		return
+		return nil
 	}
 	gossip, err := c.Net.gossip.Transport(n.IP + ":7702")
 	if err != nil {
@@ -104,10 +112,15 @@ func (n *Node) Start() {
 		Metrics: metrics.Settings{MaxJobs: 100},
 	}, seams)
 	if err != nil {
-		c.t.Fatalf("starting %s: %v", n.Name, err)
+		n.die()
+		return errors.Join(err, gossip.Shutdown())
 	}
 	n.agent, n.store = a, a.Store()
+	return os.MkdirAll(n.raftDir(), 0o700)
 }
+
+// raftDir is empty, because the stores are in memory. The agent only asks whether it exists.
+func (n *Node) raftDir() string { return filepath.Join(n.dir, "raft") }
 
 // seams returns the clocks, the network and the supervisor of the host, for the agent whose life has just begun.
 func (n *Node) seams() agent.Seams {
@@ -146,9 +159,23 @@ func (n *Node) expects() int {
 // Wipe empties the host's disk. No agent may run there.
 func (n *Node) Wipe() {
 	n.cluster.t.Helper()
+	n.EmptyRaft()
+	if err := errors.Join(os.RemoveAll(n.dir), os.RemoveAll(n.workspaceDir())); err != nil {
+		n.cluster.t.Fatal(err)
+	}
+}
+
+// EmptyRaft deletes the log, the vote and the snapshots, and keeps the rest of the disk. No agent may run there.
+func (n *Node) EmptyRaft() {
 	n.wiped = true
 	n.logs, n.snaps = raft.NewInmemStore(), raft.NewInmemSnapshotStore()
-	if err := errors.Join(os.RemoveAll(n.dir), os.RemoveAll(n.workspaceDir())); err != nil {
+}
+
+// RemoveRaft is like EmptyRaft, but also removes the directory, as an operator does to give up a state.
+func (n *Node) RemoveRaft() {
+	n.cluster.t.Helper()
+	n.EmptyRaft()
+	if err := os.RemoveAll(n.raftDir()); err != nil {
 		n.cluster.t.Fatal(err)
 	}
 }

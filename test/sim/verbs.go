@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/test/check"
 )
 
@@ -35,6 +37,19 @@ var verbs = map[string]func(p *player, args []string) error{
 	"wipe": onHost(func(p *player, n *Node, _ []string) error { // its machine is replaced by an empty one
 		p.end(n)
 		n.Wipe()
+		return nil
+	}),
+	"empty-raft": onHost(func(p *player, n *Node, _ []string) error { // an operator then does what the refusal says
+		p.end(n)
+		if n.isWorker {
+			n.Wipe()
+			return nil
+		}
+		n.EmptyRaft()
+		if err := n.start(); !errors.Is(err, raftnode.ErrCorrupt) {
+			return err
+		}
+		n.RemoveRaft()
 		return nil
 	}),
 	"move": onHost(func(p *player, n *Node, args []string) error {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -62,13 +63,21 @@ func (b *bootstrapper) mustJoin() (string, error) {
 	if b.hasState() || b.cfg.BootstrapExpect == 0 || b.cfg.Dev {
 		return "", nil
 	}
-	cluster, _, err := clustermark.Read(b.cfg.File)
-	if cluster == "" {
-		return "", err
+	marked, _, errMark := clustermark.Read(b.cfg.File)
+	former, formerPath, errFormer := membership.FormerCluster(b.cfg.DataDir)
+	var records []string
+	if marked != "" {
+		records = append(records, clustermark.Path(b.cfg.File))
+	}
+	if former != "" {
+		records = append(records, formerPath)
+	}
+	if len(records) == 0 {
+		return "", errors.Join(errMark, errFormer)
 	}
 	return fmt.Sprintf("this machine belonged to a cluster, but its data directory %s has no state, so it waits for other servers of that cluster. "+
 		"If a disk is missing, mount it and restart rota. To create a new, empty cluster instead, run \"truncate -s 0 %s\" and restart rota",
-		b.cfg.DataDir, clustermark.Path(b.cfg.File)), nil
+		b.cfg.DataDir, strings.Join(records, " ")), nil
 }
 
 // resumeTime gives a new leader cluster time, if it has had none since its machine booted or since another leader

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"net"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -48,16 +46,7 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.lockDataDir(ctx); err != nil {
 		return err
 	}
-	if err := errors.Join(replicas.CheckQuarantine(a.cfg.RaftDir()), a.dropIdentityWithoutState()); err != nil {
-		return err
-	}
-	_, err := os.Stat(filepath.Join(a.cfg.RaftDir(), "raft.db"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("looking for the state of this node: %w", err)
-	}
-	isNew := err != nil
-	a.startedEmpty = isNew
-	kept, err := membership.LoadIdentity(a.cfg.DataDir, !isNew)
+	kept, err := a.loadIdentity()
 	if err != nil {
 		return err
 	}
@@ -69,7 +58,7 @@ func (a *Agent) open(ctx context.Context) error {
 	if a.hold, err = logformat.OpenHold(a.cfg.DataDir, a.seams.Format, a.store, a.logger); err != nil {
 		return fmt.Errorf("%w: %w", config.ErrBadConfig, err)
 	}
-	if err := a.openSecurity(isNew); err != nil {
+	if err := a.openSecurity(); err != nil {
 		return err
 	}
 	a.incarnations = peers.NewIncarnations(a.pace)
@@ -123,7 +112,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 }
 
 // openSecurity decides whether this node uses TLS. It runs before Raft and gossip exist.
-func (a *Agent) openSecurity(isNew bool) error {
+func (a *Agent) openSecurity() error {
 	a.security = security.New(security.Config{
 		Keys: a.seams.Keys, DevKeys: a.seams.DevKeys, NodeName: a.self.Name, DataDir: a.cfg.DataDir, Unreachable: a.cfg.Dev || a.cfg.Loopback(),
 		Store: a.store, Now: a.clock.Now, Propose: a.propose, Replayed: a.hasReplayed, ClosePlain: a.closePlain, Pace: a.pace, Logger: a.logger,
@@ -133,7 +122,7 @@ func (a *Agent) openSecurity(isNew bool) error {
 		},
 		EncryptGossip: func(keys [][]byte) error { return a.gossip.Encrypt(keys) },
 	})
-	err := a.security.OpenLink(isNew, a.seams.Certificate)
+	err := a.security.OpenLink(a.startedEmpty, a.seams.Certificate)
 	a.self.Key = a.security.Key()
 	return err
 }
@@ -187,22 +176,28 @@ func (a *Agent) newComparer() *replicas.Comparer {
 	return replicas.NewComparer(cfg)
 }
 
-// dropIdentityWithoutState has a node whose raft state is gone join as a new one.
-// Its old identity has voted, and has acknowledged entries that it no longer has:
-// to go on under it could undo what a majority has agreed on.
-func (a *Agent) dropIdentityWithoutState() error {
-	if a.seams.Stores != nil {
-		return nil // a simulation's state is in memory
+// loadIdentity starts a new incarnation of this node. A node without Raft state gets a new identity, because the old one
+// may have voted and acknowledged entries. Continuing under it could undo what a majority has agreed on.
+func (a *Agent) loadIdentity() (membership.Identity, error) {
+	joined, err := membership.ReadCluster(a.cfg.DataDir)
+	if err := errors.Join(err, replicas.CheckQuarantine(a.cfg.RaftDir())); err != nil {
+		return membership.Identity{}, err
 	}
-	if _, err := os.Stat(a.cfg.RaftDir()); !errors.Is(err, fs.ErrNotExist) {
-		return nil // there, or unreadable: opening it says so
+	hasState, err := raftnode.Exists(a.cfg.RaftDir(), a.seams.Stores, joined != "")
+	if err != nil {
+		return membership.Identity{}, err
 	}
-	had, err := membership.ForgetIdentity(a.cfg.DataDir)
-	if err != nil || !had {
-		return err
+	a.startedEmpty = !hasState
+	if !hasState {
+		had, err := membership.ForgetIdentity(a.cfg.DataDir)
+		if err != nil {
+			return membership.Identity{}, err
+		}
+		if had {
+			a.logger.Warn("the raft state of this node is gone; it joins as a new node", "dir", a.cfg.RaftDir())
+		}
 	}
-	a.logger.Warn("the raft state of this node is gone; it joins as a new node", "dir", a.cfg.RaftDir())
-	return nil
+	return membership.LoadIdentity(a.cfg.DataDir, hasState)
 }
 
 func (a *Agent) listen(flag, addr string) (net.Listener, error) {
@@ -233,7 +228,7 @@ func (a *Agent) openRaft() error {
 		return errors.Join(err, l.Close())
 	}
 	a.raft, err = raftnode.Open(raftnode.Config{
-		ID: a.self.ID, DataDir: a.cfg.RaftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.fail,
+		ID: a.self.ID, Joined: a.identity.ClusterID() != "", DataDir: a.cfg.RaftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.raftFailed,
 		Stores: a.seams.Stores, Timings: a.seams.RaftTimings, StallTimeout: a.seams.StallTimeout,
 		AgreedTimings: a.store.RaftTimings, OnLeader: a.leaders.SetLeader,
 		Transport: raftnode.NewTransport(a.stream, a.identity, a.log, 0),

@@ -10,33 +10,44 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 )
 
-// TestAnIdentityNeedsItsState: a node that lost only its raft state must not vote
-// under the identity that had it.
 func TestAnIdentityNeedsItsState(t *testing.T) {
-	for name, tt := range map[string]struct{ raft, kept bool }{
-		"state there": {raft: true, kept: true}, "state gone": {},
-	} {
+	const clusterID = "44444444-4444-4444-8444-444444444444"
+	tests := map[string]struct {
+		raftFile              string // in the directory raft, which does not exist if this is empty
+		joined, kept, refused bool
+	}{
+		"intact":                      {raftFile: "raft.db", joined: true, kept: true},
+		"moved away":                  {joined: true},
+		"emptied":                     {raftFile: "raft.lock", joined: true, kept: true, refused: true},
+		"emptied, and of no cluster":  {raftFile: "raft.lock"},
+		"stopped before Raft started": {},
+	}
+	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			a := &Agent{runner: runner{cfg: config.Config{DataDir: t.TempDir()}}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
-			id := filepath.Join(a.cfg.DataDir, "node-id")
-			if err := os.WriteFile(id, []byte("x"), 0o600); err != nil {
+			dir := t.TempDir()
+			a := &Agent{runner: runner{cfg: config.Config{DataDir: dir, BootstrapExpect: 1}}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
+			old, err := membership.LoadIdentity(dir, false)
+			if tt.joined {
+				err = errors.Join(err, membership.JoinCluster(dir, clusterID))
+			}
+			if tt.raftFile != "" {
+				err = errors.Join(err, os.Mkdir(a.cfg.RaftDir(), 0o700), os.WriteFile(filepath.Join(a.cfg.RaftDir(), tt.raftFile), nil, 0o600))
+			}
+			if err != nil {
 				t.Fatal(err)
 			}
-			if tt.raft {
-				if err := os.Mkdir(a.cfg.RaftDir(), 0o700); err != nil {
-					t.Fatal(err)
-				}
+			if _, err := a.loadIdentity(); errors.Is(err, raftnode.ErrCorrupt) != tt.refused {
+				t.Errorf("got %v, want a refusal: %t", err, tt.refused)
 			}
-			if err := a.dropIdentityWithoutState(); err != nil {
-				t.Fatal(err)
+			if id, err := membership.ReadNodeID(dir); (id == old.ID) != tt.kept || err != nil {
+				t.Errorf("the ID was %s and is %s, %v; want it kept: %t", old.ID, id, err, tt.kept)
 			}
-			if _, err := os.Stat(id); (err == nil) != tt.kept {
-				t.Errorf("the identity is there: %v, want %v", err == nil, tt.kept)
-			}
-			if err := a.dropIdentityWithoutState(); err != nil {
-				t.Errorf("a second time: %v", err)
+			if former, _, err := membership.FormerCluster(dir); (former == clusterID) != (tt.joined && !tt.kept) || err != nil {
+				t.Errorf("the former cluster is %q, %v", former, err)
 			}
 		})
 	}

@@ -19,7 +19,7 @@ func checkRaftData(_ context.Context, m *machine) []Finding {
 	if m.running || m.id == "" {
 		return nil
 	}
-	damage, err := raftnode.Damage(m.cfg.RaftDir())
+	damage, err := raftnode.Damage(m.cfg.RaftDir(), raftnode.Owner{ID: m.id, Joined: m.clusterID != ""})
 	if started, _ := agentRuns(m.cfg.DataDir); started {
 		return nil
 	}
@@ -27,7 +27,7 @@ func checkRaftData(_ context.Context, m *machine) []Finding {
 	case err != nil:
 		return []Finding{skip("the Raft data cannot be examined: %v", err)}
 	case damage != "":
-		return []Finding{fail("check the disk, move "+m.cfg.DataDir+" away, and start the agent, which then joins as a new node; "+
+		return []Finding{fail("check the disk, move "+m.cfg.RaftDir()+" away, and start the agent, which then joins as a new node; "+
 			"if this was the only server, restore a backup", "%s", damage)}
 	}
 	return []Finding{ok("the Raft log is intact")}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -43,5 +44,10 @@ func TestCorruptRaftLog(t *testing.T) {
 	if err := os.WriteFile(log, make([]byte, 20_000), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	want(t, look(t, file, healthy()), "raft-data", Fail, "raft data is corrupt: "+log, "move "+dir+" away")
+	want(t, look(t, file, healthy()), "raft-data", Fail, "raft data is corrupt: "+log, "move "+filepath.Dir(log)+" away")
+
+	if err := errors.Join(os.Remove(log), membership.JoinCluster(dir, "44444444-4444-4444-8444-444444444444")); err != nil {
+		t.Fatal(err)
+	}
+	want(t, look(t, file, healthy()), "raft-data", Fail, log+": the log and the vote of this node are missing")
 }

@@ -100,7 +100,7 @@ func (n *stoppedNode) read(logger *slog.Logger) (err error) {
 	if n.id, err = membership.ReadNodeID(n.dir); err != nil {
 		return err
 	}
-	if n.state, err = raftnode.OpenOffline(n.raftDir(), logger, logging.New(logger.Handler())); err != nil {
+	if n.state, err = raftnode.OpenOffline(n.raftDir(), raftnode.Owner{ID: n.id}, logger, logging.New(logger.Handler())); err != nil {
 		return fmt.Errorf("%w; recover from another survivor, or restore a backup into a new cluster", err)
 	}
 	var fault error
