@@ -34,22 +34,15 @@ func notifyTask(c *change, r *model.Run, rt *model.RunTask) {
 	enqueueFor(c, spec, rt.Name, e)
 }
 
-// Output returns the last line that a task of a run has printed, for those that read it; "" if it has not ended. The
-// error says why it cannot be had.
-func (v *View) Output(run, task string) (string, error) {
-	whole, err := v.WholeOutput(run, task)
-	return model.LastLine(whole), err
-}
-
-// WholeOutput is like Output, but it returns the whole response of a task that is read as tasks.NAME.body.
-func (v *View) WholeOutput(run, task string) (string, error) {
+// readableTask returns a task whose output a reference reads, or an error if that output is unavailable.
+func (v *View) readableTask(run, task string) (*model.RunTask, error) {
 	switch rt := v.Task(run, task); {
 	case rt == nil:
-		return "", fmt.Errorf("${tasks.%s.output}: the run has no such task", task)
+		return nil, fmt.Errorf("${tasks.%s.output}: the run has no such task", task)
 	case rt.Unread != "":
-		return "", fmt.Errorf("${tasks.%s.output}: task %[1]s has an output that cannot be handed over: %s", task, rt.Unread)
+		return nil, fmt.Errorf("${tasks.%s.output}: task %[1]s has an output that cannot be handed over: %s", task, rt.Unread)
 	default:
-		return rt.Output, nil
+		return rt, nil
 	}
 }
 
@@ -63,43 +56,82 @@ func (v *View) startOf(n *model.Notify, runID string) *model.JobStart {
 		run = &model.Run{}
 	}
 	start, err := v.valuesFor(n, run)
-	if errors.Is(err, model.ErrTextTooLong) {
-		err = fmt.Errorf("its params take more than %d bytes: write them to a file, and hand over its name", v.maxStartBytes())
-	}
 	if err != nil {
-		return &model.JobStart{Problem: model.ClipWhole(err.Error(), model.MaxErrorText)}
+		return v.failedStart(err)
 	}
 	return start
 }
 
-func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, err error) {
-	secrets := slices.Clone(run.ParamSecrets())
-	value := func(name string) (string, error) {
-		if task, ok := model.OutputReference(name); ok {
-			if rt := v.Task(run.ID, task); rt != nil && rt.Masked != nil {
-				secrets = append(secrets, rt.Masked.OutputSecrets...)
-			}
-			return v.Output(run.ID, task)
-		}
-		text, _ := run.Value(name) // it was checked
-		return text, nil
+// failedStart returns a start whose values are unavailable.
+func (v *View) failedStart(err error) *model.JobStart {
+	if errors.Is(err, model.ErrTextTooLong) {
+		err = fmt.Errorf("its params take more than %d bytes: write them to a file, and hand over its name", v.maxStartBytes())
 	}
-	start := &model.JobStart{For: run.WorkTime()}
+	return &model.JobStart{Problem: model.ClipWhole(err.Error(), model.MaxErrorText)}
+}
+
+// maxSealedStartBytes bounds the sealed outputs of one start. Each also holds the secrets in it, so it can be several
+// times as large as the output.
+const maxSealedStartBytes = 8 * model.MaxRunParamBytes
+
+// valuesFor expands the parameters of a notify block. If some values are sealed, it returns the inputs for that instead.
+func (v *View) valuesFor(n *model.Notify, run *model.Run) (*model.JobStart, error) {
+	secrets, sealedBytes := slices.Clone(run.ParamSecrets()), 0
+	in := &model.StartInputs{Values: map[string]string{}, Outputs: map[string][]byte{}}
+	start, err := v.expandStart(n, func(reference string) (string, error) {
+		task, isOutput := model.OutputReference(reference)
+		if !isOutput {
+			in.Values[reference], _ = run.Value(reference) // it was checked
+			return in.Values[reference], nil
+		}
+		rt, err := v.readableTask(run.ID, task)
+		if err != nil {
+			return "", err
+		}
+		if rt.Masked != nil {
+			secrets = append(secrets, rt.Masked.OutputSecrets...)
+		}
+		if rt.Masked.HasSealedOutput() && in.Outputs[reference] == nil {
+			in.Outputs[reference] = rt.Masked.SealedOutput
+			sealedBytes += len(rt.Masked.SealedOutput)
+		}
+		in.Values[reference] = model.LastLine(rt.Output)
+		return in.Values[reference], nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	if sealedBytes > maxSealedStartBytes {
+		return nil, model.ErrTextTooLong
+	}
+	if run.Masked.IsSealed() && len(in.Values) > 0 {
+		in.Params = run.Masked
+	}
+	if in.Params != nil || sealedBytes > 0 {
+		start = &model.JobStart{Inputs: in}
+	}
+	slices.Sort(secrets)
+	start.For, start.Secrets = run.WorkTime(), slices.Compact(secrets)
+	return start, nil
+}
+
+// expandStart returns the parameters of a notify block with their references replaced, and the output for params_from.
+func (v *View) expandStart(n *model.Notify, value func(reference string) (string, error)) (_ *model.JobStart, err error) {
+	start := &model.JobStart{Params: maps.Clone(n.Params)}
 	if n.ParamsFrom != "" {
-		if start.Output, err = model.ExpandText("${tasks."+n.ParamsFrom+".output}", value, v.maxStartBytes()); err != nil {
+		start.Output, err = model.ExpandText("${tasks."+n.ParamsFrom+".output}", value, v.maxStartBytes())
+		if err != nil {
 			return nil, err
 		}
 	}
 	left := v.maxStartBytes() - len(start.Output)
-	start.Params = maps.Clone(n.Params)
 	for _, name := range slices.Sorted(maps.Keys(n.Params)) {
-		if start.Params[name], err = model.ExpandText(n.Params[name], value, left); err != nil {
+		start.Params[name], err = model.ExpandText(n.Params[name], value, left)
+		if err != nil {
 			return nil, err
 		}
 		left -= len(start.Params[name])
 	}
-	slices.Sort(secrets)
-	start.Secrets = slices.Compact(secrets)
 	return start, nil
 }
 

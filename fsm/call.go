@@ -79,7 +79,7 @@ func callChild(c *change, run *model.Run, old *model.Shard, d *WaitDecision, at 
 	if job == nil || job.Deleting || job.Version != d.Version {
 		return model.ErrStale
 	}
-	child := c.ChildToResume(old, d.Params)
+	child := c.childOfDecision(old, d)
 	c.chargeReads(min(c.activeRunCount(job.Key()), MaxQueuedRuns))
 	if c.WhyCallWaits(run, old.Task, job, child) != "" {
 		return model.ErrStale
@@ -112,7 +112,7 @@ func callChild(c *change, run *model.Run, old *model.Shard, d *WaitDecision, at 
 // startChild creates a run of a job for a task. With an error nothing has changed.
 func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *WaitDecision, at model.Time) (*model.Run, error) {
 	spec := c.currentSpec(job.Key())
-	params, err := spec.ResolveLoggedParams(d.Params)
+	params, err := spec.ResolveSealedParams(d.Params, d.Masked)
 	if err != nil {
 		return nil, err
 	}
@@ -273,7 +273,8 @@ func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
 		rt.Output, rt.Unread, rt.LessTrusted = model.LastLine(source.Output), source.Unread, gained || source.LessTrusted
 		noteRelayedResult(c, run, &rt, source)
 		if m := source.Masked; m != nil {
-			rt.Masked = &model.MaskedOutput{Output: model.LastLine(m.Output), OutputSecrets: m.OutputSecrets}
+			rt.Masked = m.WithoutItems()
+			rt.Masked.Output = model.LastLine(m.Output)
 		}
 	}
 	c.putTask(&rt)

@@ -11,12 +11,29 @@ import (
 // a run that needs an unavailable workspace.
 
 // ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
-// starting a new one; otherwise nil.
-func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Run {
-	if last := v.Run(v.CallOf(s).Child); last == nil || !maps.Equal(last.GivenParams(), params) {
+// starting a new one; otherwise nil. It fails if the params of that child are sealed and cannot be opened.
+func (v *View) ChildToResume(s *model.Shard, params map[string]string) (*model.Run, error) {
+	last := v.Run(v.CallOf(s).Child)
+	if last == nil {
+		return nil, nil
+	}
+	last, err := v.OpenRun(last)
+	if err != nil || !maps.Equal(last.GivenParams(), params) {
+		return nil, err
+	}
+	return v.earlierChild(s), nil
+}
+
+// childOfDecision is ChildToResume for Apply, which leaves the comparison of sealed params to the leader.
+func (c *change) childOfDecision(s *model.Shard, d *WaitDecision) *model.Run {
+	switch {
+	case d.SameParams:
+		return c.earlierChild(s)
+	case d.Masked.IsSealed():
 		return nil
 	}
-	return v.earlierChild(s)
+	child, _ := c.ChildToResume(s, d.Params) // it fails for a sealed child, whose params the leader has found to differ
+	return child
 }
 
 // earlierChild returns the run that a call continues if its parameters have not changed, or nil.
@@ -64,9 +81,23 @@ func (v *View) CheckChildUpdate(child *model.Run, now *model.JobSpec) error {
 	if old == nil { // it has succeeded, so it is not updated
 		return nil
 	}
+	child, err := v.OpenRun(child)
+	if err != nil {
+		return err
+	}
 	carried := child.ParamsFor(now)
-	_, err := now.ResolveParams(carried)
-	return cmp.Or(err, now.CheckCarriedParams(old, child, carried))
+	_, err = now.ResolveParams(carried)
+	return child.MaskError(cmp.Or(err, now.CheckCarriedParams(old, child, carried)))
+}
+
+// CheckRepeatedCall returns why a version of a job refuses the parameters with which one of its runs was called, or nil.
+// Apply must not call it.
+func (v *View) CheckRepeatedCall(child *model.Run, now *model.JobSpec) error {
+	child, err := v.OpenRun(child)
+	if err != nil {
+		return err
+	}
+	return child.MaskError(now.CheckCallParams(child.GivenParams()))
 }
 
 func needsRetry(r *model.Run) bool {

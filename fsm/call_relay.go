@@ -16,7 +16,9 @@ func noteRelayedResult(c *change, run *model.Run, rt, source *model.RunTask) {
 		return
 	}
 	rt.ResultRelays = source.Relays
-	if rt.LessTrusted {
+	if rt.LessTrusted && source.Masked.HasSealedOutput() {
+		rt.ResultRelays = max(source.Relays, source.Masked.Relay)
+	} else if rt.LessTrusted {
 		rt.ResultRelays = max(source.Relays, model.RelayOf(rt.Output))
 	}
 	countResult(c.Version(run.JobKey(), run.Version), rt)

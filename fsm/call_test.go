@@ -47,7 +47,7 @@ func TestACallTakesTheResultOfItsChild(t *testing.T) {
 	l.exit(child, "first", "n1", 0)
 	l.exit(child, "last", "n2", 0)
 	l.took(l.decideWait("r", "call", WaitCollect))
-	if output, err := l.view().Output("r", "call"); output != "output of last" || err != nil {
+	if output, _, err := l.view().OpenOutput("r", "call"); output != "output of last" || err != nil {
 		t.Errorf("the output is %q, %v", output, err)
 	}
 	l.wantStates("r", "succeeded: call=succeeded")

@@ -75,6 +75,7 @@ var commandTypes = map[model.Opcode]func() any{
 
 	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
 	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
+	model.OpSetValueKeys:     func() any { return new(SetValueKeys) },
 	model.OpEraseHistory:     func() any { return new(EraseHistory) },
 	model.OpDismissFailures:  func() any { return new(DismissFailures) },
 
@@ -259,7 +260,7 @@ var youngerFields = map[reflect.Type][]string{
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive", "ValueKeys"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
 	reflect.TypeFor[AttemptReport]():      {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation", "ErrorLine"},
@@ -301,7 +302,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[model.Backfill]():        {"UnlessDone", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given", "Undone"},
-	reflect.TypeFor[model.JobStart]():        {"Secrets"},
+	reflect.TypeFor[model.JobStart]():        {"Secrets", "Inputs"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout", "TokenRate"},
 	reflect.TypeFor[model.Pause]():           {"Binding", "Until", "Reason"},
@@ -316,7 +317,11 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.HTTPCall]():        {"Query", "ExpectedBody"},
 	reflect.TypeFor[model.Expr]():            {"Format"},
 	reflect.TypeFor[model.Param]():           {"FreeText"},
-	reflect.TypeFor[WaitDecision]():          {"Gate"},
+	reflect.TypeFor[WaitDecision]():          {"Gate", "SameParams"},
+	reflect.TypeFor[model.MaskedOutput]():    {"SealedOutput", "SealedItems", "Relay"},
+	reflect.TypeFor[model.MaskedParams]():    {"Sealed", "OverlapGroup", "Digest", "Error"},
+	reflect.TypeFor[model.HandlerResult]():   {"Sealed"},
+	reflect.TypeFor[Callback]():              {"Sealed"},
 	reflect.TypeFor[model.Caller]():          {"Shard", "Root", "Reserved"},
 }
 

@@ -25,7 +25,7 @@ func WithRecords(v *View, records []Record) *View {
 	}
 	c.draft.Commit(db, cataloger.Update)
 	db.Commit()
-	fork := &View{rows: db.Snapshot(), index: whole.index, known: whole.known, catalog: cataloger.Publish()}
+	fork := &View{rows: db.Snapshot(), index: whole.index, known: whole.known, catalog: cataloger.Publish(), sealer: whole.sealer}
 	if v.hidesAdminText {
 		fork = fork.WithoutAdminText()
 	}

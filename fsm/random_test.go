@@ -351,6 +351,9 @@ func (a *author) stranger(v *View) (model.Opcode, any) {
 	a.strange++
 	switch a.strange % 4 {
 	case 0:
+		if a.strange/4%2 == 1 && v.Settings().Supports(model.FeatureSealedValues) {
+			return model.OpSetValueKeys, SetValueKeys{[]model.ValueKey{{ID: fmt.Sprint(a.strange), Sealed: []byte("sealed")}}, v.Settings().ValueKeys}
+		}
 		return model.OpCheckState, CheckState{}
 	case 1:
 		return model.OpSecureCluster, SecureCluster{a.now, "author", []string{"", "key"}[a.strange/4%2]}

@@ -53,7 +53,7 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	sameParams := continues && mayGiveSameParams(step.task, last)
 	var refused error
 	if sameParams {
-		refused = last.MaskError(target.CheckCallParams(last.GivenParams()))
+		refused = v.CheckRepeatedCall(last, target)
 	} else {
 		refused = v.CheckWrittenCall(p.now.Spec(), step.task)
 	}
@@ -74,7 +74,7 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	default:
 		text = "the result of run " + child.ID + " counts"
 		if err := v.CheckChildUpdate(child, target); err != nil && p.updates && child.Version != job.Version {
-			text = errNotResumed(child, rt.Name, child.MaskError(err)).Error()
+			text = errNotResumed(child, rt.Name, err).Error()
 		}
 	}
 	if evaluated && p.now != p.old {

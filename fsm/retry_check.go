@@ -13,7 +13,11 @@ import (
 func (v *View) CheckRetry(run *model.Run, cmd *RetryRunWithOptions) error {
 	_, err := v.planRetry(run, cmd)
 	if old, now := v.SpecsToCheck(run, cmd, err); now != nil {
-		err = cmp.Or(CheckUpdateParams(run, old, now), err)
+		opened, openErr := v.OpenRun(run)
+		if openErr != nil {
+			return openErr
+		}
+		err = cmp.Or(CheckUpdateParams(opened, old, now), err)
 	}
 	if err != nil {
 		return err
@@ -32,7 +36,8 @@ func (v *View) SpecsToCheck(run *model.Run, cmd *RetryRunWithOptions, planErr er
 	return old, version.Spec()
 }
 
-// CheckUpdateParams returns why a run cannot continue with its parameters in another version of its job, or nil.
+// CheckUpdateParams returns why a run cannot continue with its parameters in another version of its job, or nil. The run
+// must be from [View.OpenRun].
 func CheckUpdateParams(run *model.Run, old, now *model.JobSpec) error {
 	return cmp.Or(CheckRepeatedParams(run, old, now, run.ParamsFor(now)), notCarriedError(run, now.CheckDroppedParams(old, run)))
 }

@@ -96,7 +96,7 @@ func decideTasksAgain(c *change, r model.Run, stand map[string]progress, at mode
 // moveToVersion gives a copy of a run another version of its job, with the parameters of that version.
 func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 	spec, given := version.Spec(), r.GivenParams()
-	params, err := spec.ResolveLoggedParams(r.ParamsFor(spec))
+	params, err := spec.ResolveSealedParams(r.ParamsFor(spec), r.Masked)
 	if err != nil {
 		return r.MaskError(err)
 	}

@@ -171,6 +171,9 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	if size, long := model.ParamBytes(r.ExactParams()); long {
 		r.Bytes += size
 	}
+	if r.Masked.IsSealed() {
+		r.Bytes += len(r.Masked.Sealed)
+	}
 	switch {
 	case r.TimedOut, r.Cleanup == model.CleanupFailed:
 		r.State = model.RunFailed
@@ -379,7 +382,7 @@ func (v *View) bytesOf(r *model.Run) int {
 	for t := range v.Tasks(r.ID) {
 		sum += t.Bytes + len(t.Output)
 		if t.Masked != nil {
-			sum += len(t.Masked.Output) + model.TotalBytes(t.Masked.OutputSecrets)
+			sum += len(t.Masked.Output) + model.TotalBytes(t.Masked.OutputSecrets) + len(t.Masked.SealedOutput)
 		}
 	}
 	return sum

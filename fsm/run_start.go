@@ -69,7 +69,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
-	params, err := spec.ResolveLoggedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules))
+	params, err := spec.ResolveSealedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules), cmd.Masked)
 	if err != nil {
 		return nil, err
 	}
@@ -152,8 +152,12 @@ func (v *View) checkRoomForRun(cmd *StartRun) error {
 // maxRunsWithLongParams keeps runs with long parameters within the memory that MaxActiveRuns takes with a short one.
 const maxRunsWithLongParams = 2000
 
+// maxShortSealedBytes is the size up to which sealed parameters count as short. They also hold the secrets in them.
+const maxShortSealedBytes = 4 * model.MaxParamValue
+
 func (v *View) checkRoomForParams(cmd *StartRun) error {
-	if _, long := model.ParamBytes(cmd.Params); !long {
+	_, long := model.ParamBytes(cmd.Params)
+	if !long && (!cmd.Masked.IsSealed() || len(cmd.Masked.Sealed) <= maxShortSealedBytes) {
 		return nil
 	}
 	if n := v.activeRunCount(cmd.Job) + count(v.DelayedRuns(cmd.Job)); n >= maxRunsWithLongParams {
@@ -202,12 +206,13 @@ func originAtTime(cmd *StartRun) model.Origin {
 	return origin
 }
 
-// maskedParamsOf returns the masked form of a command's parameters. A retry takes it from the run that it repeats.
+// maskedParamsOf returns the masked form of a command's parameters. A retry takes it from the run that it repeats,
+// unless it has sealed them anew.
 func (v *View) maskedParamsOf(cmd *StartRun) *model.MaskedParams {
 	switch {
 	case !v.supports(model.FeatureMaskedValues):
 		return nil
-	case cmd.RetryOf != "":
+	case cmd.RetryOf != "" && !cmd.Masked.IsSealed():
 		return v.Run(cmd.RetryOf).Masked
 	}
 	return cmd.Masked
@@ -240,6 +245,9 @@ func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, 
 func giveParams(run *model.Run, spec *model.JobSpec, params map[string]string, masked *model.MaskedParams) {
 	run.OverlapGroup = spec.OverlapGroupOf(params)
 	run.SetParams(params, masked)
+	if run.Masked.IsSealed() {
+		run.OverlapGroup = run.Masked.OverlapGroup
+	}
 }
 
 // admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps

@@ -489,6 +489,7 @@ func clusterCases() []scaleCase {
 			})}}
 		}},
 		// The remaining commands write the settings at most, whatever the size of the state.
+		{op: model.OpSetValueKeys, name: "all", state: noJobs, command: fixed(SetValueKeys{Keys: make([]model.ValueKey, model.MaxValueKeys)})},
 		{op: model.OpKeepPublicKey, name: "one", state: noJobs, command: fixed(KeepPublicKey{Pin: "pin"})},
 		{op: model.OpNameCluster, name: "one", state: noJobs, command: fixed(NameCluster{Cluster: "c"})},
 		{op: model.OpCheckState, name: "many jobs", state: allJobs, command: fixed(CheckState{})},

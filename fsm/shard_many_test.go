@@ -181,7 +181,7 @@ func TestShardsOfATask(t *testing.T) {
 			nodes := map[string]bool{}
 			for s := range l.view().Shards("m1") {
 				v := l.view()
-				part := v.Slice(s)
+				part, _, _ := v.OpenSlice(s)
 				text := fmt.Sprintf("%d-%d", part.Start, part.End)
 				if part.Items != nil {
 					text += " " + strings.Join(part.Items, ",")

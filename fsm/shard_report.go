@@ -295,7 +295,7 @@ func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	old := c.Task(s.RunID, s.Task)
 	fullReports := c.supports(model.FeatureFullAttemptReports)
 	// Values that an earlier attempt has left must be overwritten, even if this report has none.
-	stale := (old.Output != "" || old.Unread != "") && fullReports
+	stale := (old.Output != "" || old.Unread != "" || old.Masked.HasSealedOutput()) && fullReports
 	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !fullReports) {
 		return
 	}
@@ -320,7 +320,7 @@ func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.
 		return r.Masked
 	}
 	masked := *cmp.Or(r.Masked, &model.MaskedOutput{Output: c.clip(r.Output, c.MaxOutput())})
-	masked.Items, masked.ItemSecrets = earlier.Items, earlier.ItemSecrets
+	masked.Items, masked.ItemSecrets, masked.SealedItems = earlier.Items, earlier.ItemSecrets, earlier.SealedItems
 	return &masked
 }
 

@@ -37,6 +37,8 @@ type Store struct {
 	stall atomic.Pointer[func()]
 	// archiver receives the rows that Apply moves to the archive. It may be nil.
 	archiver Archiver
+	// sealer is the value that SetSealer has set, or nil.
+	sealer Sealer
 }
 
 // state holds the database and the data derived from it. Apply changes a state in place, whereas restoring a snapshot
@@ -120,7 +122,11 @@ func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 // Read returns an immutable view of the current state. The view contains the effects of all entries up to its index,
 // and nothing of later entries. If an entry is being applied, Read does not wait, but returns the state before that
 // entry. Read is safe for concurrent use.
-func (s *Store) Read() *View { return s.state.Load().view() }
+func (s *Store) Read() *View {
+	v := s.state.Load().view()
+	v.sealer = s.sealer
+	return v
+}
 
 // Watch is like Read, but the view records which rows are read through it, so that [View.Wait] can block until one of
 // them changes. A restore counts as a change to every row.

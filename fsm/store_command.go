@@ -148,6 +148,7 @@ var dispatch = makeDispatch(
 	def(model.OpClaimAttempts, "claim_attempts", applyClaimAttempts),
 	def(model.OpEraseHistory, "erase_history", applyEraseHistory),
 	def(model.OpDismissFailures, "dismiss_failures", applyDismissFailures),
+	def(model.OpSetValueKeys, "set_value_keys", applySetValueKeys),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -213,6 +213,7 @@ func restoredSettings(own, backup *model.Settings, at model.Time, index uint64) 
 	if backup != nil {
 		s.ClusterSettings, s.SetBy, s.SetAt = backup.ClusterSettings, backup.SetBy, backup.SetAt
 		s.Pauses = backup.Pauses // its jobs name them
+		s.ValueKeys = mergeValueKeys(backup.ValueKeys, own.ValueKeys)
 	}
 	if own.Clock != nil || backup != nil && backup.Clock != nil {
 		s.Clock = restoredClock(own.ClockOrZero(), backup.ClockOrZero(), at, index)

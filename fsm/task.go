@@ -115,7 +115,7 @@ func dropItems(c *change, run *model.Run) {
 		if rt := *c.Task(run.ID, s.ItemsFrom); rt.Items != nil {
 			rt.Items = nil
 			if m := rt.Masked; m != nil {
-				rt.Masked = &model.MaskedOutput{Output: m.Output, OutputSecrets: m.OutputSecrets}
+				rt.Masked = m.WithoutItems()
 			}
 			c.putTask(&rt)
 		}
@@ -357,16 +357,13 @@ func (v *View) labelOf(t *model.Task, s *model.Shard) string {
 	return ""
 }
 
-// Slice returns what a shard of an active run has to do.
-func (v *View) Slice(s *model.Shard) model.Slice {
+// taskOfShard returns the definition of a shard's task, or an empty task if its version is no longer kept.
+func (v *View) taskOfShard(s *model.Shard) *model.Task {
 	var t *model.Task
 	if version := v.Version(s.JobKey(), s.Version); version != nil {
 		t = version.Task(s.Task)
 	}
-	if t == nil {
-		t = &model.Task{}
-	}
-	return t.Shards.Slice(s.Index, s.Count, v.listSource(s.RunID, t).Items)
+	return cmp.Or(t, &model.Task{})
 }
 
 // noListSource is a task without items. It is never changed.

@@ -1,8 +1,8 @@
 package fsm
 
 import (
+	"bytes"
 	"crypto/sha256"
-	"maps"
 	"slices"
 	"strings"
 
@@ -54,17 +54,20 @@ func (v *View) taskSuccessOf(job model.JobKey, task string, params []byte) (_ ta
 	return s, false
 }
 
-// paramsDigest identifies the params of a run. It omits empty values, so that a job can gain an optional param without
-// losing its successes. It includes defaults, because another default may select other data.
+// paramsDigest returns the [model.ParamsDigest] of a run. If the run has sealed params and their digest is unknown, it
+// returns a value that no run with other params has.
 func paramsDigest(r *model.Run) []byte {
-	params := map[string]string{}
-	maps.Copy(params, r.ExactParams())
-	maps.DeleteFunc(params, func(_, value string) bool { return value == "" })
-	digest := sha256.Sum256(model.Marshal(params))
+	if !r.Masked.IsSealed() {
+		return model.ParamsDigest(r.ExactParams())
+	}
+	if r.Masked.Digest != nil && !r.ParamsChanged {
+		return r.Masked.Digest
+	}
+	digest := sha256.Sum256(slices.Concat(model.ParamsDigest(r.Params), r.Masked.Sealed))
 	return digest[:]
 }
 
-// sameParams reports whether two runs have the same paramsDigest, without computing it.
+// sameParams reports whether two runs have the same paramsDigest. It computes that only for sealed params.
 func sameParams(a, b *model.Run) bool {
 	within := func(some, all map[string]string) bool {
 		// order does not matter: any difference gives the same result
@@ -75,7 +78,10 @@ func sameParams(a, b *model.Run) bool {
 		}
 		return true
 	}
-	return within(a.ExactParams(), b.ExactParams()) && within(b.ExactParams(), a.ExactParams())
+	if !within(a.ExactParams(), b.ExactParams()) || !within(b.ExactParams(), a.ExactParams()) {
+		return false
+	}
+	return !a.Masked.IsSealed() && !b.Masked.IsSealed() || bytes.Equal(paramsDigest(a), paramsDigest(b))
 }
 
 // loadingTask returns the task whose successes count for a task. That is the task itself, unless it only lists the items of

@@ -56,6 +56,8 @@ type WaitDecision struct {
 	// Gate is another task without dependencies whose condition is true. It is set if the shard is an unstarted gate
 	// whose own condition is not; see [IsUnstartedGate].
 	Gate string `codec:"g,omitempty"`
+	// SameParams is set if the call has the parameters of its earlier child, and some of them are sealed.
+	SameParams bool `codec:"sp,omitempty"`
 }
 
 // DecisionOn returns a decision about a shard in its current state.

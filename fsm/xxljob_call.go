@@ -29,6 +29,8 @@ type Callback struct {
 	Message string       `codec:"m,omitempty" json:"message,omitempty"`
 	// Clipped is true if Message is only the beginning of the message.
 	Clipped bool `codec:"cl,omitempty" json:"clipped,omitempty"`
+	// Sealed takes the place of Message; see [View.SealCallback].
+	Sealed []byte `codec:"sl,omitempty" json:"-"`
 }
 
 // HandOverCalls moves attempts whose calls have been sent to another server, which follows them from then on. The result
@@ -188,7 +190,7 @@ func recordCallback(c *change, callback *Callback, at model.Time) error {
 		return model.ErrStale
 	}
 	result := &model.HandlerResult{
-		Code: callback.Code, Message: c.clip(callback.Message, model.MaxHandlerMessage),
+		Code: callback.Code, Message: c.clip(callback.Message, model.MaxHandlerMessage), Sealed: callback.Sealed,
 		Clipped: callback.Clipped || len(callback.Message) > model.MaxHandlerMessage,
 	}
 	if a.Awaited {
@@ -214,7 +216,7 @@ func (c *change) reportOfResult(s *model.Shard, a *model.Attempt, result *model.
 		StartedAt: min(max(a.StartedAt, a.ArmedAt), at), EndedAt: at,
 	}
 	message, run := result.Message, c.Run(s.RunID)
-	if task := c.TaskSpec(run, s.Task); task == nil || task.MayGetSecrets(run) {
+	if task := c.TaskSpec(run, s.Task); task == nil || task.MayGetSecrets(run) || result.Sealed != nil {
 		message, r.Unread = "", "the handler's message arrived when no node followed the attempt, and was not kept because it may contain a secret"
 	} else if result.Clipped {
 		r.Unread = fmt.Sprintf("the handler's message is longer than %d bytes", model.MaxHandlerMessage)

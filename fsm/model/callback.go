@@ -19,6 +19,18 @@ type JobStart struct {
 	Problem string `codec:"e,omitempty"`
 	// Secrets are the secrets that Params and Output may contain.
 	Secrets []string `codec:"se,omitempty"`
+	// Inputs is set if some values are sealed. Params and Output are then empty, and the notifier computes them.
+	Inputs *StartInputs `codec:"in,omitempty"`
+}
+
+// StartInputs holds the values to which a notify block refers, as they were at the time of its event.
+type StartInputs struct {
+	// Values holds the value of each reference. It is masked if the exact value is sealed.
+	Values map[string]string `codec:"v,omitempty"`
+	// Outputs holds the sealed outputs, by reference.
+	Outputs map[string][]byte `codec:"o,omitempty"`
+	// Params describes the sealed parameters of the run, or is nil.
+	Params *MaskedParams `codec:"p,omitempty"`
 }
 
 // MaxStartBytes is the maximum total size of the values of a JobStart without [FeatureLongParams].

@@ -123,6 +123,8 @@ const (
 	OpClaimAttempts    Opcode = 301 // nodes, through the leader
 	OpEraseHistory     Opcode = 302 // rota erase
 	OpDismissFailures  Opcode = 303 // rota dismiss
+
+	OpSetValueKeys Opcode = 400 // the leader, once it has a key file, and when its first key has changed
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

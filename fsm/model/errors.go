@@ -38,6 +38,8 @@ var (
 	// ErrUnknownFate means that the response to a change was lost. The change may have been applied, or may still be
 	// applied later.
 	ErrUnknownFate = errors.New("it is not known whether the change was made")
+	// ErrNoValueKey means that a value cannot be sealed yet. The leader adds a key within moments.
+	ErrNoValueKey = errors.New("the cluster has no current key for values with secrets yet: try again in a moment")
 	// ErrTooLarge means that a string, a request or a command exceeds its size limit.
 	ErrTooLarge = errors.New("too large")
 )

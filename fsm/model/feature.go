@@ -411,3 +411,9 @@ const (
 	// FeatureErrorLines records the last line of error output of a failed attempt, and of the run that it has made fail.
 	FeatureErrorLines Feature = 10
 )
+
+// Features of log format 11.
+const (
+	// FeatureSealedValues encrypts the outputs, items and parameters that contain secrets.
+	FeatureSealedValues Feature = 11
+)

@@ -115,7 +115,7 @@ func (t *Task) MayGetSecrets(run *Run) bool {
 		case "run", "node":
 			return false
 		case "params":
-			return len(run.ParamSecrets()) > 0
+			return len(run.ParamSecrets()) > 0 || run.Masked.IsSealed()
 		case "shard":
 			return field != "index" && field != "count" && t.Shards != nil && t.Shards.ItemsFrom != ""
 		}
@@ -148,6 +148,8 @@ type HandlerCall struct {
 type HandlerResult struct {
 	Code    int    `codec:"c"`
 	Message string `codec:"m,omitempty"`
+	// Sealed takes the place of Message if that may contain a secret.
+	Sealed []byte `codec:"sl,omitempty"`
 	// Clipped is true if Message is only the beginning of the message.
 	Clipped bool `codec:"cl,omitempty"`
 	// Cancelled, Evicted and Overdue are set if the callback arrived after the run was stopped, after a drain evicted the

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"crypto/sha256"
 	"maps"
 	"slices"
 	"strconv"
@@ -19,21 +20,22 @@ type MaskedOutput struct {
 	// OutputSecrets and ItemSecrets are the parts that were masked. Tasks that read the values mask them too.
 	OutputSecrets []string `codec:"os,omitempty" json:"output_secrets,omitempty"`
 	ItemSecrets   []string `codec:"is,omitempty" json:"item_secrets,omitempty"`
+
+	// SealedOutput, if set, holds the exact output and OutputSecrets. The output beside this struct is then the masked one.
+	SealedOutput []byte `codec:"so,omitempty" json:"-"`
+	// SealedItems, if set, holds the exact items and ItemSecrets. The items beside this struct are then empty strings.
+	SealedItems []byte `codec:"si,omitempty" json:"-"`
+	// Relay is the [RelayOf] the last line of the sealed output, which Apply cannot read.
+	Relay Relay `codec:"rl,omitempty" json:"-"`
 }
 
-// SecretsIn returns the secrets that occur in some of the items. m may be nil.
-func (m *MaskedOutput) SecretsIn(items []string) (secrets []string) {
-	if m == nil {
-		return nil
-	}
-	text := strings.Join(items, "\x00")
-	for _, secret := range m.ItemSecrets {
-		if strings.Contains(text, secret) {
-			secrets = append(secrets, secret)
-		}
-	}
-	return secrets
+// WithoutItems returns the part that describes the output.
+func (m *MaskedOutput) WithoutItems() *MaskedOutput {
+	return &MaskedOutput{Output: m.Output, OutputSecrets: m.OutputSecrets, SealedOutput: m.SealedOutput, Relay: m.Relay}
 }
+
+// HasSealedOutput reports whether the exact output is sealed. m may be nil.
+func (m *MaskedOutput) HasSealedOutput() bool { return m != nil && m.SealedOutput != nil }
 
 // ShownOutput returns the task's output with its secrets masked.
 func (t *RunTask) ShownOutput() string {
@@ -59,6 +61,37 @@ type MaskedParams struct {
 	Shown map[string]string `codec:"s,omitempty"`
 	// Secrets are the parts that were masked.
 	Secrets []string `codec:"se,omitempty"`
+
+	// Sealed, if set, holds Exact and Secrets, which are then empty.
+	Sealed []byte `codec:"sl,omitempty"`
+	// OverlapGroup and Digest accompany Sealed, because Apply cannot compute them from the masked values. Digest is the
+	// [ParamsDigest] of the run. It is set only if the job reads run.task_last_success.
+	OverlapGroup OverlapGroup `codec:"og,omitempty"`
+	Digest       []byte       `codec:"d,omitempty"`
+	// Error explains why a server could not open Sealed for a node. It is never stored.
+	Error string `codec:"er,omitempty"`
+}
+
+// IsSealed reports whether the exact values are sealed. m may be nil.
+func (m *MaskedParams) IsSealed() bool { return m != nil && m.Sealed != nil }
+
+// seals reports whether value is the masked form of a sealed parameter. m may be nil.
+func (m *MaskedParams) seals(name, value string) bool {
+	if !m.IsSealed() {
+		return false
+	}
+	shown, ok := m.Shown[name]
+	return ok && shown == value
+}
+
+// ParamsDigest identifies the parameters of a run. It omits empty values, so that a job can gain an optional parameter
+// without losing its successes. It includes defaults, because another default may select other data.
+func ParamsDigest(params map[string]string) []byte {
+	set := map[string]string{}
+	maps.Copy(set, params)
+	maps.DeleteFunc(set, func(_, value string) bool { return value == "" })
+	digest := sha256.Sum256(Marshal(set))
+	return digest[:]
 }
 
 // Masker finds and masks secrets; see package mask.
@@ -83,10 +116,19 @@ func MaskParams(params map[string]string, secrets Masker) *MaskedParams {
 }
 
 // SetParams sets the parameters of the run to the given exact values. Params gets the masked form of each value that
-// masked describes; masked may be nil.
+// masked describes; masked may be nil. Sealed parameters are given in their masked form.
 func (r *Run) SetParams(exact map[string]string, masked *MaskedParams) {
 	r.Params, r.Masked = exact, nil
 	if masked == nil {
+		return
+	}
+	if masked.IsSealed() {
+		kept := *masked
+		kept.Shown = maps.Clone(masked.Shown)
+		maps.DeleteFunc(kept.Shown, func(name, shown string) bool { return exact[name] != shown })
+		if len(kept.Shown) > 0 {
+			r.Masked = &kept
+		}
 		return
 	}
 	r.Params, r.Masked = maps.Clone(exact), &MaskedParams{Exact: map[string]string{}, Shown: map[string]string{}, Secrets: masked.Secrets}
@@ -100,7 +142,8 @@ func (r *Run) SetParams(exact map[string]string, masked *MaskedParams) {
 	}
 }
 
-// ExactParams returns the values that the tasks of the run get. The caller must not change the map.
+// ExactParams returns the values that the tasks of the run get. Sealed values stay masked unless the run has been opened
+// with View.OpenRun. The caller must not change the map.
 func (r *Run) ExactParams() map[string]string {
 	if r.Masked == nil {
 		return r.Params

@@ -77,7 +77,7 @@ func (s *JobSpec) ResolveParams(given map[string]string) (map[string]string, err
 // ResolveLoggedParams is like ResolveParams, but for a run in a log entry. It does not check patterns, because they
 // were checked before the entry was written.
 func (s *JobSpec) ResolveLoggedParams(given map[string]string) (map[string]string, error) {
-	return s.resolveParams(given, (*Param).checkChoice)
+	return s.ResolveSealedParams(given, nil)
 }
 
 func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, string) error) (map[string]string, error) {
@@ -110,6 +110,17 @@ func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, stri
 		values[p.Name] = value
 	}
 	return values, nil
+}
+
+// ResolveSealedParams is like ResolveLoggedParams, but it does not check the values that masked has sealed. They were
+// checked before they were sealed. masked may be nil.
+func (s *JobSpec) ResolveSealedParams(given map[string]string, masked *MaskedParams) (map[string]string, error) {
+	return s.resolveParams(given, func(p *Param, value string) error {
+		if masked.seals(p.Name, value) {
+			return nil
+		}
+		return p.checkChoice(value)
+	})
 }
 
 // ParamBytes returns the total size of the values, and reports whether one of them exceeds MaxParamValue.

@@ -143,3 +143,13 @@ func (s *JobSpec) Secrets() []string {
 	slices.Sort(found)
 	return slices.Compact(found)
 }
+
+// ValueKey is a random key that seals the values of runs which contain secrets. It is itself sealed with the key file,
+// so replacing the cluster's key rewrites only the value keys, and no runs.
+type ValueKey struct {
+	ID     string `codec:"i"`
+	Sealed []byte `codec:"s"`
+}
+
+// MaxValueKeys is how many value keys a cluster keeps. Each replacement of the cluster's key adds one, and so may a restore.
+const MaxValueKeys = 256

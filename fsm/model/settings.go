@@ -45,6 +45,8 @@ type Settings struct {
 	Losses *HistoryLosses `codec:"hl,omitempty" json:"-"`
 	// Archive is nil until the cluster has a UUID and supports FeatureArchive.
 	Archive *Archive `codec:"ar,omitempty" json:"-"`
+	// ValueKeys are the keys of sealed values, oldest first. The last one seals new values.
+	ValueKeys []ValueKey `codec:"vk,omitempty" json:"-"`
 }
 
 // To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it

@@ -97,13 +97,13 @@ func (b *builder) build() {
 func (b *builder) addShard(s *model.Shard, runKind Kind) (run *model.Run, definition *fedRow) {
 	v := &b.view
 	add(b, shardKey(kindShard, s.RunID, s.Task, s.Index), sources{s}, func() *model.Shard { return shardForWorker(s, v.node) })
-	run = v.Run(s.RunID)
-	add(b, Key{Kind: runKind, Owner: s.RunID}, sources{run}, func() *model.Run { return runForWorker(run, runKind == kindRun) })
+	run = v.replica.Run(s.RunID)
+	add(b, Key{Kind: runKind, Owner: s.RunID}, sources{run}, func() *model.Run { return runForWorker(v.openRun(run), runKind == kindRun) })
 	if run == nil {
 		return nil, nil
 	}
 	version := v.replica.Version(run.JobKey(), run.Version)
-	return run, add(b, definitionKey(run, s.Task), sources{version}, func() *Definition { return definitionOf(version, s.Task) })
+	return run, add(b, definitionKey(run, s.Task), sources{version}, func() *Definition { return v.definitionOf(version, s.Task) })
 }
 
 // addHeld adds a shard that the node holds, with everything that it needs to start.
@@ -127,7 +127,7 @@ func (b *builder) addHeld(s *model.Shard) {
 		return
 	}
 	for _, id := range run.Condition {
-		other := v.Run(id)
+		other := v.replica.Run(id)
 		add(b, Key{Kind: kindBlocker, Owner: id}, sources{other}, func() *Blocker { return blockerOf(id, other) })
 	}
 }

@@ -35,8 +35,22 @@ func (v *fullView) Index() uint64                { return v.replica.Index() }
 func (v *fullView) Settings() *model.Settings    { return v.replica.Settings() }
 func (v *fullView) Self() *model.Node            { return v.replica.Node(v.node) }
 func (v *fullView) Held() iter.Seq[*model.Shard] { return v.replica.HeldBy(v.node) }
-func (v *fullView) Run(id string) *model.Run     { return v.replica.Run(id) }
 func (v *fullView) HasInputs(*model.Shard) bool  { return true }
+
+func (v *fullView) Run(id string) *model.Run { return v.openRun(v.replica.Run(id)) }
+
+// openRun returns a run with its exact parameters, or with the reason why they are unavailable. It returns nil for nil.
+func (v *fullView) openRun(run *model.Run) *model.Run {
+	if run == nil {
+		return nil
+	}
+	opened, err := v.replica.OpenRun(run)
+	if err != nil {
+		opened = new(*run)
+		opened.Masked = &model.MaskedParams{Shown: run.Masked.Shown, Error: err.Error()}
+	}
+	return opened
+}
 
 func (v *fullView) Shard(run, task string, index int) *model.Shard {
 	return v.replica.Shard(run, task, index)
@@ -47,7 +61,7 @@ func (v *fullView) Wait(ctx context.Context, others ...<-chan struct{}) error {
 }
 
 func (v *fullView) Definition(s *model.Shard) *Definition {
-	return definitionOf(v.versionOf(s.RunID), s.Task)
+	return v.definitionOf(v.versionOf(s.RunID), s.Task)
 }
 
 // versionOf returns the version of a run's job, or nil if the run or the version no longer exists.
@@ -60,7 +74,7 @@ func (v *fullView) versionOf(runID string) *model.JobVersion {
 }
 
 // definitionOf returns nil if the version is nil or has no such task.
-func definitionOf(version *model.JobVersion, name string) *Definition {
+func (v *fullView) definitionOf(version *model.JobVersion, name string) *Definition {
 	if version == nil {
 		return nil
 	}
@@ -77,6 +91,9 @@ func definitionOf(version *model.JobVersion, name string) *Definition {
 	}
 	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {
 		d.ItemsFormat = spec.ItemsFormatOf(name)
+	}
+	if d.PassesLine || d.PassesList {
+		d.OutputKey = v.replica.OutputKey(spec.Key(), name)
 	}
 	if d.Files = spec.FilesOf(d.Task); len(d.Task.Files) > 0 {
 		d.Task = new(*d.Task)
@@ -119,19 +136,17 @@ func blockerOf(id string, run *model.Run) *Blocker {
 }
 
 func (v *fullView) Share(s *model.Shard) *Share {
-	share := &Share{Slice: v.replica.Slice(s)}
+	slice, secrets, err := v.replica.OpenSlice(s)
+	if err != nil {
+		return &Share{Error: err.Error()}
+	}
+	share := &Share{Slice: slice, Secrets: secrets}
 	if len(share.Items) == 0 {
 		return share
 	}
-	source := v.itemsSource(s, v.Definition(s))
-	if source == nil {
-		return share
+	if source := v.itemsSource(s, v.Definition(s)); source != nil {
+		share.Relays = source.Relays
 	}
-	share.Relays = source.Relays
-	if source.Masked == nil {
-		return share
-	}
-	share.Secrets = source.Masked.SecretsIn(share.Items)
 	return share
 }
 
@@ -144,12 +159,11 @@ func (v *fullView) itemsSource(s *model.Shard, d *Definition) *model.RunTask {
 }
 
 func (v *fullView) Output(run, task string) *Value {
-	value := valueOf(v.replica.WholeOutput(run, task))
+	output, secrets, err := v.replica.OpenOutput(run, task)
+	value := valueOf(output, err)
+	value.Secrets = secrets
 	if source := v.replica.Task(run, task); source != nil {
 		value.LessTrusted, value.Relays = source.LessTrusted, source.Relays
-		if source.Masked != nil {
-			value.Secrets = source.Masked.OutputSecrets
-		}
 	}
 	return value
 }

@@ -84,6 +84,8 @@ type Definition struct {
 	Params []model.Param `codec:"p,omitempty"`
 	// Files are the files of the job and of the task that an attempt gets. Task omits them.
 	Files []model.File `codec:"fi,omitempty"`
+	// OutputKey encrypts the exact output on the node's disk. It is nil if no task reads that output, or if the cluster has no key.
+	OutputKey []byte `codec:"ok,omitempty"`
 }
 
 // Blocker is a run that another run waits for. It has only the fields that rule 23 needs.
@@ -102,6 +104,8 @@ type Share struct {
 	Secrets []string `codec:"s,omitempty"`
 	// Relays describes the values of less trusted jobs that the items may repeat.
 	Relays model.Relay `codec:"rl,omitempty"`
+	// Error explains why the items are unavailable. It is empty if they are available.
+	Error string `codec:"er,omitempty"`
 }
 
 // Value is the result of a reference in a task.

@@ -68,7 +68,7 @@ func (e *Engine) collectOutput(r *fsm.AttemptReport, answer *httpcall.Result) (s
 	if !line && !list {
 		return nil
 	}
-	out, secrets, err := e.exactOutput(r.AttemptRef, answer)
+	out, secrets, err := e.exactOutput(r.AttemptRef, definition.OutputKey, answer)
 	err = cmp.Or(checkComplete(r, definition.Task, answer), err)
 	if err == nil && list {
 		r.Items, err = out.items(definition.ItemsFormat)
@@ -126,14 +126,14 @@ func applyExitCodes(r *fsm.AttemptReport, task *model.Task, answer *httpcall.Res
 }
 
 // exactOutput opens the unmasked output of an attempt, and returns the secrets that the supervisor found in it.
-func (e *Engine) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (out output, secrets []string, err error) {
+func (e *Engine) exactOutput(ref model.AttemptRef, key []byte, answer *httpcall.Result) (out output, secrets []string, err error) {
 	out.limit = e.cfg.State.Read().Settings().MaxOutput()
 	if answer != nil {
 		out.read = answerOf(answer)
 		return out, nil, nil
 	}
 	logs := proc.OpenLogs(e.outputDir(ref))
-	exact, err := logs.Exact()
+	exact, err := logs.Exact(key)
 	if exact == nil {
 		out.read = logs.Tail
 		return out, nil, err

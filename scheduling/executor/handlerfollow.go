@@ -307,10 +307,13 @@ func (f *follower) isLost(ctx context.Context) bool {
 // finish ends the attempt. result is nil if the handler was told to stop, and has not called back.
 func (f *follower) finish(ctx context.Context, a *attempt, result *model.HandlerResult) {
 	endedAt := f.e.cfg.Clock.Mono()
+	result, unreadable := f.open(result)
 	f.finishLog(ctx, result)
 	outcome, reason, note := f.stopping, "", ""
 	answer := &httpcall.Result{}
-	if result == nil && (f.killed || !f.hasEnded()) {
+	if unreadable != nil {
+		outcome, reason = model.AttemptFailed, unreadable.Error()
+	} else if result == nil && (f.killed || !f.hasEnded()) {
 		note = "the executor has not confirmed that the handler has stopped, so it may still be running"
 	} else if result != nil {
 		answer.Body, answer.Cut = []byte(result.Message), result.Clipped
@@ -331,6 +334,14 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	a.answer = answer
 	f.e.mu.Unlock()
 	f.e.end(f.ref, report)
+}
+
+// open returns a result with its message, which may be sealed. It returns nil for nil.
+func (f *follower) open(result *model.HandlerResult) (*model.HandlerResult, error) {
+	if result == nil {
+		return nil, nil
+	}
+	return f.e.cfg.Handlers.Store.Read().OpenResult(result)
 }
 
 // outcomeOf interprets a callback. Its code means nothing once the handler may have been killed.

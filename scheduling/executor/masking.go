@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"errors"
 	"slices"
 	"unicode/utf8"
 
@@ -13,6 +14,18 @@ import (
 
 // use records secrets that the attempt receives.
 func (sc *scope) use(secrets ...string) { sc.secrets = append(sc.secrets, secrets...) }
+
+// checkVariables returns an error if the parameters or the items could not be decrypted. The attempt must then not start,
+// because it would get their masked values.
+func (sc *scope) checkVariables() error {
+	if m := sc.run.Masked; m != nil && m.Error != "" {
+		return errors.New(m.Error)
+	}
+	if sc.slice.Error != "" {
+		return errors.New(sc.slice.Error)
+	}
+	return nil
+}
 
 // useVariables records the secrets in the parameters and the items, which an attempt gets without a reference.
 func (sc *scope) useVariables() {

@@ -60,7 +60,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 	req.ID, req.Env, req.Expiry, req.ContactBase, req.Secrets = ref.String(), env, expiry, base, secrets
 	req.OutputDir, req.PackOutput = a.dir, true
 	if len(secrets) > 0 || task.Sensitive {
-		req.KeepExact = keepExact(definition)
+		req.KeepExact, req.ExactKey = keepExact(definition), definition.OutputKey
 	}
 	if task.WaitsForNode() {
 		// The task has on_node_loss = "wait", so it must keep running when the node loses contact with the leader
@@ -132,6 +132,9 @@ func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *mod
 // prepare expands the references to parameters, secrets and outputs in a task, and checks the result. It returns the
 // expanded task and its environment variables.
 func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Task, []string, error) {
+	if err := sc.checkVariables(); err != nil {
+		return nil, nil, err
+	}
 	sc.useVariables()
 	task, err := sc.expand(definition)
 	if err != nil {

@@ -2,6 +2,7 @@ package leader
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,7 +29,8 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	in.shard = s
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
-	child := v.ChildToResume(s, params)
+	child, unreadable := v.ChildToResume(s, params)
+	err = cmp.Or(err, unreadable)
 	if d := f.checkNode(s, child); d != nil {
 		return d
 	}
@@ -50,6 +52,11 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	}
 	d := decision(s, fsm.WaitCall, "")
 	d.Params, d.Masked, d.Version = params, model.MaskParams(params, in.secretSet()), job.Version
+	if err := v.SealCall(d, job.Key(), child); errors.Is(err, model.ErrNoValueKey) {
+		return nil // the leader is about to add one
+	} else if err != nil {
+		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, in.mask(err.Error()))
+	}
 	return d
 }
 

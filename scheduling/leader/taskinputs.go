@@ -28,6 +28,10 @@ type taskInputs struct {
 
 // newTaskInputs returns the inputs of a task of an active run.
 func newTaskInputs(v *fsm.View, run *model.Run, task string) (*taskInputs, error) {
+	run, err := v.OpenRun(run)
+	if err != nil {
+		return nil, err
+	}
 	spec := v.Spec(run)
 	in := &taskInputs{view: v, task: v.TaskSpec(run, task), secrets: slices.Clone(run.ParamSecrets())}
 	name, _ := spec.Zone()
@@ -50,20 +54,21 @@ func (in *taskInputs) value(name string) (string, error) {
 	if !ok {
 		return "", fmt.Errorf("${%s} has no value before the task has a node", name)
 	}
-	if rt := in.view.Task(in.scope.Run.ID, task); rt != nil && rt.Masked != nil {
-		in.secrets = append(in.secrets, rt.Masked.OutputSecrets...)
-	}
+	output, secrets, err := in.view.OpenOutput(in.scope.Run.ID, task)
+	in.secrets = append(in.secrets, secrets...)
 	if _, whole := model.BodyReference(name); whole {
-		return in.view.WholeOutput(in.scope.Run.ID, task)
+		return output, err
 	}
-	return in.view.Output(in.scope.Run.ID, task)
+	return model.LastLine(output), err
 }
 
 func (in *taskInputs) ofShard(name string) (string, error) {
-	s, slice := in.shard, in.view.Slice(in.shard)
-	if source := in.view.Task(s.RunID, in.task.Shards.ItemsFrom); source != nil {
-		in.secrets = append(in.secrets, source.Masked.SecretsIn(slice.Items)...)
+	s := in.shard
+	slice, secrets, err := in.view.OpenSlice(s)
+	if err != nil {
+		return "", err
 	}
+	in.secrets = append(in.secrets, secrets...)
 	if text, ok := slice.Value(name); ok {
 		return text, nil
 	}

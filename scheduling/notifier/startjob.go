@@ -39,17 +39,29 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		Notified: true, Upstream: to.RunID, UpstreamAt: to.Start.For,
 	}
 	if run := v.Run(cmd.ID); run == nil || run.Refused() {
-		err := giveParams(v, cmd, to)
-		secrets := secretsOfStart(to.Start, cmd.Params)
-		if err != nil {
-			return secrets.Error(err)
+		if err := giveSealedParams(v, cmd, to); err != nil {
+			return err
 		}
-		cmd.Masked = model.MaskParams(cmd.Params, secrets)
 		if _, _, err := n.cfg.Propose(ctx, model.OpStartRun, cmd); err != nil {
 			return err
 		}
 	}
 	return n.awaitAdmission(ctx, cmd)
+}
+
+// giveSealedParams gives a command the params of a notification, and seals those that contain secrets.
+func giveSealedParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) error {
+	start, err := v.OpenStart(to)
+	if err != nil {
+		return err
+	}
+	err = giveParams(v, cmd, to.Target, start)
+	secrets := secretsOfStart(start, cmd.Params)
+	if err != nil {
+		return secrets.Error(err)
+	}
+	cmd.Masked = model.MaskParams(cmd.Params, secrets)
+	return v.SealStart(cmd)
 }
 
 // secretsOfStart returns the secrets of a start, including the fields that params_from has taken out of a secret.
@@ -73,11 +85,11 @@ func runIDOf(to *model.Notification) string {
 
 // giveParams gives a command its params, and the version of its job that they were checked against. They are checked as an
 // operator's are: what a program has printed must not become code in another job.
-func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err error) {
+func giveParams(v *fsm.View, cmd *fsm.StartRun, block *model.Notify, start *model.JobStart) (err error) {
 	job := v.Job(cmd.Job)
 	switch {
-	case to.Start.Problem != "":
-		return fmt.Errorf("%w: %s", errForGood, to.Start.Problem)
+	case start.Problem != "":
+		return fmt.Errorf("%w: %s", errForGood, start.Problem)
 	case job == nil:
 		return fmt.Errorf("job %s: %w", cmd.Job, model.ErrNotFound)
 	case job.Shadow:
@@ -85,12 +97,12 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err err
 	}
 	spec := v.Version(cmd.Job, job.Version).Spec()
 	cmd.Version, cmd.Params = job.Version, map[string]string{}
-	if from := to.Target.ParamsFrom; from != "" {
-		if cmd.Params, err = paramsIn(to.Start.Output, spec); err != nil {
-			return fmt.Errorf("%w: the last line of task %s, %.40q, %w", errForGood, from, to.Start.Output, err)
+	if from := block.ParamsFrom; from != "" {
+		if cmd.Params, err = paramsIn(start.Output, spec); err != nil {
+			return fmt.Errorf("%w: the last line of task %s, %.40q, %w", errForGood, from, mask.New(start.Secrets).Text(start.Output), err)
 		}
 	}
-	maps.Copy(cmd.Params, to.Start.Params)
+	maps.Copy(cmd.Params, start.Params)
 	if _, err := spec.ResolveParams(cmd.Params); err != nil {
 		return err
 	}

@@ -92,7 +92,7 @@ func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run
 	if job == nil || job.Deleting || t.CallsJob() && e.CheckWrittenCall(spec, t) != nil {
 		return true
 	}
-	return child != nil && child.Job == job.Name && e.LatestVersion(job.Key()).Spec().CheckCallParams(child.GivenParams()) != nil
+	return child != nil && child.Job == job.Name && e.CheckRepeatedCall(child, e.LatestVersion(job.Key()).Spec()) != nil
 }
 
 // needsRetry reports whether a run has ended without success, and no other run has repeated it.

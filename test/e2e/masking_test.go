@@ -122,12 +122,7 @@ func checkMasked(t *testing.T, c *cluster.Cluster, id, notifications string) {
 			t.Errorf("%s:\n%s", where, text)
 		}
 	}
-	cluster.Eventually(t, settleWithin, "the removal of the unmasked output", func() error {
-		for _, path := range filesWith(t, n, theSecret) {
-			if !strings.HasPrefix(path, filepath.Join(n.Dir, "raft")) { // the replicated state holds the values that are passed on
-				return fmt.Errorf("the secret is in %s", path)
-			}
-		}
-		return nil
-	})
+	if found := filesWith(t, n, theSecret); len(found) > 0 {
+		t.Errorf("the secret is in %q", found)
+	}
 }

@@ -2,9 +2,7 @@ package e2e
 
 import (
 	"bytes"
-	"encoding/base64"
 	"fmt"
-	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -165,43 +163,15 @@ func refusedElsewhere(t *testing.T, c *cluster.Cluster, jobs string) {
 // its log if that does.
 func filesWith(t *testing.T, n *cluster.Node, text string) (found []string) {
 	t.Helper()
-	forms := [][]byte{[]byte(text)}
-	for shift := range 3 { // base64 of three bytes does not depend on the others
-		rest := text[shift:]
-		forms = append(forms, []byte(base64.StdEncoding.EncodeToString([]byte(rest[:len(rest)/3*3]))))
-	}
-	holds := func(data []byte) bool {
-		for _, form := range forms {
-			if bytes.Contains(data, form) {
-				return true
-			}
-		}
-		return false
-	}
-	if holds([]byte(n.Log())) {
+	if containsInAnyForm([]byte(n.Log()), text) {
 		found = append(found, "the log of "+n.Name)
 	}
-	err := filepath.WalkDir(n.Dir, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || !entry.Type().IsRegular() {
-			return nil //nolint:nilerr // it has gone meanwhile
-		}
-		data, err := os.ReadFile(path)
-		if holds(data) {
+	for path, data := range contentsOf(n.Dir) {
+		if containsInAnyForm(data, text) {
 			found = append(found, path)
 		}
-		return ignoreGone(err)
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
 	return found
-}
-
-func ignoreGone(err error) error {
-	if os.IsNotExist(err) {
-		return nil
-	}
-	return err
 }
 
 // TestSecretsAndTokensOutliveTheirKey: a rotation of the key file takes them along, and so does a backup.

@@ -3,6 +3,12 @@ package main
 // pipelineMutants break expressions, waits and workspaces.
 var pipelineMutants = []mutant{
 	{
+		name: "unsealed-values", breaks: "outputs and parameters that contain secrets enter the log in clear.",
+		promise: "a backup does not reveal a secret (P9).",
+		edits:   []edit{{"fsm/access_seal.go", `v.sealer != nil && v.sealer.Seals() &&`, `v.sealer != nil && !v.sealer.Seals() &&`}},
+		test:    "^TestSecretValuesAreNeitherStoredNorShown$", in: "./test/e2e",
+	},
+	{
 		name: "stale-condition", breaks: "the answer to a condition counts after a retry.",
 		promise: "a decision counts at most once (rule 36).",
 		edits:   []edit{{"fsm/task_wait.go", ` || s.ModifyIndex != d.Seen`, ``}},

@@ -124,6 +124,7 @@ func (a *Agent) openSecurity() error {
 	})
 	err := a.security.OpenLink(a.startedEmpty, a.seams.Certificate)
 	a.self.Key = a.security.Key()
+	a.store.SetSealer(a.security.Sealer())
 	return err
 }
 

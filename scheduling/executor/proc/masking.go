@@ -1,6 +1,8 @@
 package proc
 
 import (
+	"crypto/aes"
+	"crypto/cipher"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,6 +31,48 @@ type Exact struct {
 	Secrets []string `json:"secrets"`
 }
 
+// exactFile is the content of the file that holds an [Exact]: either that itself, or its encrypted JSON.
+type exactFile struct {
+	*Exact
+	Sealed []byte `json:"sealed,omitempty"`
+}
+
+func exactCipher(key []byte) (cipher.AEAD, error) {
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewGCMWithRandomNonce(block)
+}
+
+// encodeExact returns the content of the exact file. key may be nil.
+func encodeExact(exact *Exact, key []byte) ([]byte, error) {
+	encoded, err := json.Marshal(exact)
+	if err != nil || key == nil {
+		return encoded, err
+	}
+	aead, err := exactCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(exactFile{Sealed: aead.Seal(nil, nil, encoded, nil)})
+}
+
+func decodeExact(encoded, key []byte) (*Exact, error) {
+	file := exactFile{Exact: new(Exact)}
+	if err := json.Unmarshal(encoded, &file); err != nil || file.Sealed == nil {
+		return file.Exact, err
+	}
+	aead, err := exactCipher(key)
+	if err == nil {
+		encoded, err = aead.Open(nil, nil, file.Sealed, nil)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("it was encrypted with a key that this node no longer has: %w", err)
+	}
+	return file.Exact, json.Unmarshal(encoded, file.Exact)
+}
+
 // masking masks the secrets of one attempt in its output. The lock of the output guards it.
 type masking struct {
 	secrets []string
@@ -37,6 +81,7 @@ type masking struct {
 	// exact holds at least the last keep bytes of the standard output, unmasked.
 	exact Chunk
 	keep  int
+	key   []byte
 	// hidesAll is set if no output may be stored, and noticed once the notice has been stored instead.
 	hidesAll, noticed bool
 }
@@ -48,12 +93,13 @@ const hiddenNotice = "(the output is hidden because the task has sensitive = tru
 func newMasking(req *StartRequest) *masking {
 	set := mask.New(req.Secrets)
 	if req.Sensitive {
-		return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, hidesAll: true}
+		return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, key: req.ExactKey, hidesAll: true}
 	}
 	if set == nil {
 		return nil
 	}
-	return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, streams: map[Stream]*mask.Stream{Stdout: set.Stream(), Stderr: set.Stream()}}
+	streams := map[Stream]*mask.Stream{Stdout: set.Stream(), Stderr: set.Stream()}
+	return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, key: req.ExactKey, streams: streams}
 }
 
 // write calls emit with the masked bytes of p that can be stored now.
@@ -101,7 +147,7 @@ func (m *masking) storeExact(dir string) error {
 	m.trimExact()
 	text := string(m.exact.Data)
 	unused := func(secret string) bool { return mask.New([]string{secret}).Text(text) == text }
-	encoded, err := json.Marshal(Exact{Chunk: m.exact, Secrets: slices.DeleteFunc(slices.Clone(m.secrets), unused)})
+	encoded, err := encodeExact(&Exact{Chunk: m.exact, Secrets: slices.DeleteFunc(slices.Clone(m.secrets), unused)}, m.key)
 	if err != nil {
 		return err
 	}
@@ -111,15 +157,16 @@ func (m *masking) storeExact(dir string) error {
 	return os.WriteFile(filepath.Join(dir, outputfs.ExactFile), encoded, 0o600)
 }
 
-// Exact returns the unmasked end of the standard output. It returns nil if the stored stream is itself exact.
-func (l Logs) Exact() (*Exact, error) {
+// Exact returns the unmasked end of the standard output. It returns nil if the stored stream is itself exact. key is the
+// ExactKey of the request.
+func (l Logs) Exact(key []byte) (*Exact, error) {
 	encoded, err := os.ReadFile(filepath.Join(l.Dir, outputfs.ExactFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	exact := new(Exact)
+	var exact *Exact
 	if err == nil {
-		err = json.Unmarshal(encoded, exact)
+		exact, err = decodeExact(encoded, key)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read the unmasked output: %w", err)

@@ -1,6 +1,7 @@
 package proc
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"slices"
@@ -29,7 +30,7 @@ func TestOutputIsMaskedBeforeItIsStoredOrCut(t *testing.T) {
 	if string(r.Tail) != "dacted)"+padding+" corr" {
 		t.Errorf("tail: %.40q", r.Tail)
 	}
-	if exact, err := OpenLogs(dir).Exact(); exact != nil || err != nil {
+	if exact, err := OpenLogs(dir).Exact(nil); exact != nil || err != nil {
 		t.Errorf("no task reads the output, but there is an exact file: %v", err)
 	}
 }
@@ -38,9 +39,13 @@ func TestExactOutputIsKeptUntilTheAttemptIsForgotten(t *testing.T) {
 	h := newHarness(t, Options{})
 	req := shell("a", "seq 100000; echo correct-horse")
 	req.OutputDir, req.Secrets, req.KeepExact = t.TempDir(), []string{"correct-horse", "never printed"}, 21
+	req.ExactKey = bytes.Repeat([]byte{1}, 32)
 	r := h.run(req)
 	logs := OpenLogs(req.OutputDir)
-	exact, err := logs.Exact()
+	if _, err := logs.Exact(nil); err == nil {
+		t.Error("the exact output can be read without its key")
+	}
+	exact, err := logs.Exact(req.ExactKey)
 	if err != nil || exact == nil {
 		t.Fatalf("%v, %v", exact, err)
 	}
@@ -53,7 +58,7 @@ func TestExactOutputIsKeptUntilTheAttemptIsForgotten(t *testing.T) {
 	if err := h.Forget(t.Context(), "a"); err != nil {
 		t.Fatal(err)
 	}
-	if exact, err := logs.Exact(); exact != nil || err != nil {
+	if exact, err := logs.Exact(req.ExactKey); exact != nil || err != nil {
 		t.Errorf("after Forget: %v, %v", exact, err)
 	}
 }

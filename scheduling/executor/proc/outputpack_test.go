@@ -27,7 +27,7 @@ func TestShortAttemptTakesOneFile(t *testing.T) {
 	req.OutputDir, req.PackOutput, req.Secrets, req.KeepExact = filepath.Join(root, "a"), true, []string{"correct-horse"}, 100
 	h.run(req)
 	logs := OpenLogs(req.OutputDir)
-	if exact, err := logs.Exact(); err != nil || exact == nil || string(exact.Data) != "one\ncorrect-horse\n" {
+	if exact, err := logs.Exact(nil); err != nil || exact == nil || string(exact.Data) != "one\ncorrect-horse\n" {
 		t.Errorf("the exact output is %+v, %v", exact, err)
 	}
 	if err := h.Forget(ctx, "a"); err != nil {

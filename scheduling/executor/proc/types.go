@@ -136,6 +136,8 @@ type StartRequest struct {
 	Secrets []string `json:"secrets,omitempty"`
 	// KeepExact is how many bytes at the end of the standard output must remain available unmasked; see [Exact].
 	KeepExact int `json:"keep_exact,omitempty"`
+	// ExactKey is the AES key with which those bytes are stored. Without it, they are stored unencrypted.
+	ExactKey []byte `json:"exact_key,omitempty"`
 	// Sensitive replaces all output with a notice. KeepExact still applies.
 	Sensitive bool `json:"sensitive,omitempty"`
 }

@@ -109,6 +109,12 @@ func (r *Registry) record(ctx context.Context, req *Request) (Response, error) {
 		}
 		awaited, ignored = r.sort(req)
 	}
+	v := r.cfg.Store.Read()
+	for i := range awaited {
+		if err := v.SealCallback(&awaited[i]); err != nil {
+			return Response{}, err
+		}
+	}
 	for len(awaited) > 0 {
 		batch := awaited[:min(len(awaited), maxItems)]
 		value, _, err := r.cfg.Propose(ctx, model.OpRecordCallbacks, fsm.RecordCallbacks{At: r.cfg.Now(), Callbacks: batch})

@@ -2,12 +2,14 @@ package xxladmin
 
 import (
 	"context"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -16,6 +18,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -27,6 +30,8 @@ type admin struct {
 	registry *Registry
 	listener *Listener
 	noLeader atomic.Bool
+	// params are those of the handler. They may refer to the param p, which holds a secret.
+	params string
 }
 
 func newAdmin(t testing.TB) *admin {
@@ -100,17 +105,43 @@ func (a *admin) executors() []string {
 // arm arms a call of the app billing, and returns its logId.
 func (a *admin) arm(run string) int64 {
 	job := fsmtest.Spec("a")
-	job.Tasks = []model.Task{{Name: "main", Driver: model.DriverXXLJob, Handler: &model.Handler{App: "billing", Name: "h"}}}
+	job.Tasks = []model.Task{{Name: "main", Driver: model.DriverXXLJob, Handler: &model.Handler{App: "billing", Name: "h", Params: a.params}}}
+	job.Params = []model.Param{{Name: "p", Default: new("")}}
 	a.state.Register(1, "n1", 1, 100)
 	a.state.Put(1, job)
 	a.succeed("registry", registrationOf("billing", "http://10.0.0.7:9999/"))
-	a.state.Do(model.OpStartRun, fsm.StartRun{At: 1, ID: run, Job: job.Key()})
+	params := map[string]string{"p": "hunter2"}
+	a.state.Do(model.OpStartRun, fsm.StartRun{At: 1, ID: run, Job: job.Key(), Params: params, Masked: model.MaskParams(params, mask.New([]string{"hunter2"}))})
 	a.state.Do(model.OpArmShards, fsm.ArmShards{At: 1, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run, Task: "main"}, Node: "n1", Incarnation: 1}}})
 	return a.call(run).LogID
 }
 
 func (a *admin) call(run string) *model.HandlerCall {
 	return a.state.Store.Read().Shard(run, "main", 0).Current.Call
+}
+
+// hexSealer hides values from a search.
+type hexSealer struct{ fsm.Sealer }
+
+func (hexSealer) Seals() bool { return true }
+
+func (hexSealer) Seal(_ []model.ValueKey, value []byte) ([]byte, error) {
+	return hex.AppendEncode(nil, value), nil
+}
+
+func (hexSealer) Open(_ []model.ValueKey, sealed []byte) ([]byte, error) {
+	return hex.AppendDecode(nil, sealed)
+}
+
+func TestAMessageThatMayRepeatASecretIsSealed(t *testing.T) {
+	a := newAdmin(t)
+	a.params = "${params.p}"
+	a.state.Store.SetSealer(hexSealer{})
+	a.succeed("callback", fmt.Sprintf(`[{"logId":%d,"handleCode":200,"handleMsg":"got hunter2"}]`, a.arm("r")))
+	stored := a.call("r").Result
+	if opened, err := a.state.Store.Read().OpenResult(stored); err != nil || opened.Message != "got hunter2" || stored.Message != "" {
+		t.Errorf("the result is %+v, and opened %+v, %v", stored, opened, err)
+	}
 }
 
 func TestBadRequestsChangeNothing(t *testing.T) {
@@ -173,7 +204,7 @@ func TestCallbacksOfEachVersion(t *testing.T) {
 	} {
 		a := newAdmin(t)
 		a.succeed("callback", fmt.Sprintf(`[{"logId":%d,%s}]`, a.arm("r"), form))
-		if got := a.call("r").Result; *got != want {
+		if got := a.call("r").Result; !reflect.DeepEqual(*got, want) {
 			t.Errorf("%.60s: %.80v", form, *got)
 		}
 	}

@@ -69,7 +69,14 @@ func (h *Handler) Report(ctx context.Context, batch fsm.ReportAttempts) error {
 	}
 	h.Leases.ObserveReport(batch.Node, batch.Incarnation)
 	batch.At = h.Clock.Now()
-	placement.FindAlternatives(h.Store.Read(), h.Leases.Ready, &batch)
+	v := h.Store.Read()
+	placement.FindAlternatives(v, h.Leases.Ready, &batch)
+	batch.Reports = slices.Clone(batch.Reports) // the caller may send its reports again
+	for i := range batch.Reports {
+		if err := v.SealReport(&batch.Reports[i]); err != nil {
+			return err
+		}
+	}
 	h.BeforeReport()
 	for {
 		value, _, err := h.Proposer.Propose(ctx, model.OpReportAttempts, batch)

@@ -82,6 +82,12 @@ func (s *Manager) KeyUses(v *fsm.View) []api.KeyUse {
 	for secret := range v.Secrets() {
 		uses[clusterkey.SealedWith(secret.Sealed)] = api.KeyUse{Secrets: true}
 	}
+	for _, key := range v.Settings().ValueKeys {
+		// A value key from a backup may never open here. That affects only retries of restored runs, which say so.
+		if id := clusterkey.SealedWith(key.Sealed); s.secretKeys() != nil && s.secretKeys().Opens(id) {
+			uses[id] = api.KeyUse{Secrets: true}
+		}
+	}
 	if logged := &v.Settings().Security; logged.Pin != "" {
 		id := clusterkey.SealedWith(logged.PublicKey)
 		uses[id] = api.KeyUse{Secrets: uses[id].Secrets, Certificate: true}

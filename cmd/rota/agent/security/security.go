@@ -226,20 +226,24 @@ func (s *Manager) secure(ctx context.Context, why string) error {
 
 // Tend runs on the leader and puts into the log what the key file opens there.
 func (s *Manager) Tend(ctx context.Context) error {
-	if s.link == nil {
+	if s.secretKeys() == nil {
 		return nil
 	}
 	lost, began := 0, time.Now()
 	for ctx.Err() == nil {
 		v := s.cfg.Store.Watch()
 		settings := v.Settings()
-		err := s.tendPublicKey(ctx, &settings.Security)
-		if err == nil && s.link.RefusesPlain() && !settings.Secured {
-			err = s.markSecured(ctx, time.Since(began))
+		err := s.tendValueKeys(ctx, settings)
+		if s.link != nil {
+			securing := s.tendPublicKey(ctx, &settings.Security)
+			if securing == nil && s.link.RefusesPlain() && !settings.Secured {
+				securing = s.markSecured(ctx, time.Since(began))
+			}
+			var sealing error
+			lost, sealing = s.tendSecrets(ctx, v, lost)
+			err = errors.Join(err, securing, sealing)
 		}
-		var sealing error
-		lost, sealing = s.tendSecrets(ctx, v, lost)
-		if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
+		if err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("cannot finish securing the cluster or replacing its key; trying again; keep all keys in the key file meanwhile", "error", err)
 		}
 		wait, cancel := context.WithTimeout(ctx, tendEvery*s.cfg.Pace)

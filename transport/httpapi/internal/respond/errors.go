@@ -75,6 +75,7 @@ var table = []row{
 	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
 	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel or change", false},
 	{model.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
+	{model.ErrNoValueKey, http.StatusConflict, api.CodeConflict, "", false},
 	{model.ErrConflict, http.StatusConflict, api.CodeConflict, "", false},
 	{model.ErrStale, http.StatusConflict, api.CodeConflict, "read it again and repeat the change", false},
 	{ErrNoNode, http.StatusNotFound, api.CodeNotFound, "\"rota nodes\" lists the names", false},

@@ -20,13 +20,22 @@ func checkUpdate(c *auth.Caller, v *fsm.View, run *model.Run, now *model.JobVers
 	if old == nil { // an active run keeps its version
 		return fmt.Errorf("run %s: %w", run.ID, model.ErrEnded)
 	}
-	if err := refuseParams(c, spec, run.ParamsFor(spec), fsm.CheckUpdateParams(run, old, spec)); err != nil {
+	if err := checkCarriedParams(c, v, run, old, spec); err != nil {
 		return err
 	}
 	return v.CheckCarriedOutputs(run, now)
 }
 
-// paramsOfRetry returns the parameters with which a new run of spec repeats a run.
+// checkCarriedParams checks the parameters that a run would carry from one version of its job into another.
+func checkCarriedParams(c *auth.Caller, v *fsm.View, run *model.Run, old, now *model.JobSpec) error {
+	run, err := v.OpenRun(run)
+	if err != nil {
+		return err
+	}
+	return refuseParams(c, now, run.ParamsFor(now), fsm.CheckUpdateParams(run, old, now))
+}
+
+// paramsOfRetry returns the parameters with which a new run of spec repeats a run, which is from [fsm.View.OpenRun].
 func paramsOfRetry(c *auth.Caller, old, spec *model.JobSpec, run *model.Run) (map[string]string, error) {
 	given := run.GivenParams()
 	maps.DeleteFunc(given, func(name, _ string) bool { return spec.Param(name) == nil })

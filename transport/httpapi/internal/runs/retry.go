@@ -107,7 +107,7 @@ func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm
 func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWithOptions) (*model.RetryPlan, error) {
 	plan, err := v.PlanRetry(cmd)
 	if old, now := v.SpecsToCheck(run, cmd, err); now != nil {
-		err = cmp.Or(refuseParams(c, now, run.ParamsFor(now), fsm.CheckUpdateParams(run, old, now)), err)
+		err = cmp.Or(checkCarriedParams(c, v, run, old, now), err)
 	}
 	return plan, err
 }

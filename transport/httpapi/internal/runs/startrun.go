@@ -62,8 +62,12 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	old := v.Run(id)
-	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id}}, func(spec *model.JobSpec) (map[string]string, error) {
+	old, err := v.OpenRun(v.Run(id))
+	if err != nil {
+		return err
+	}
+	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}}
+	run, index, err := a.awaitRun(r, request, func(spec *model.JobSpec) (map[string]string, error) {
 		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
 	})
 	if err != nil {
@@ -124,6 +128,9 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 			if err != nil {
 				return "", 0, err
 			}
+		}
+		if err := v.SealStart(cmd); err != nil {
+			return "", 0, err
 		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
 		if job := a.Store.Read().Job(key); !errors.Is(err, model.ErrConflict) || job != nil && job.Version == cmd.Version {
