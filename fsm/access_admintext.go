@@ -30,16 +30,16 @@ func withoutAdminText(row any) any {
 		return row.WithoutAdminText()
 	case *model.Condition:
 		shown := *row
-		shown.Text = model.HideAdminText(row.Text)
+		shown.Text = model.HideStoredAdminText(row.Text)
 		return &shown
 	case *model.ClusterEvent:
 		shown := *row
-		shown.Text = model.HideAdminText(row.Text)
+		shown.Text = model.HideStoredAdminText(row.Text)
 		return &shown
 	case *model.Notification:
 		if row.IsCondition() {
 			shown := *row
-			shown.Reason = model.HideAdminText(row.Reason)
+			shown.Reason = model.HideStoredAdminText(row.Reason)
 			return &shown
 		}
 	}

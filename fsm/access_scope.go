@@ -153,14 +153,20 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 	}
 	shown := *cond
 	shown.Text = "processes fail to start on node " + cond.Subject
-	if node := v.NodeByName(cond.Subject); node != nil && node.Fault != nil {
-		// The leader's wording is kept if it quotes the current fault. It may have been cut, or be about an earlier one.
-		prefix, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason)
-		if !quotes {
-			prefix = shown.Text + ": "
-		}
-		shown.Text = prefix + node.Fault.ReasonFor(model.Scope{namespace})
+	node := v.NodeByName(cond.Subject)
+	if node == nil || node.Fault == nil {
+		return &shown
 	}
+	prefix := shown.Text + ": "
+	if !v.supports(model.FeatureTextFreeDecisions) {
+		// The leader's wording is kept if it quotes the current fault. It may have been cut, or be about an earlier one.
+		if wording, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason); quotes {
+			prefix = wording
+		}
+	} else if node.Status == model.NodeFaulty {
+		prefix = "node " + node.Name + " is faulty: "
+	}
+	shown.Text = prefix + node.Fault.ReasonFor(model.Scope{namespace})
 	return &shown
 }
 

@@ -47,7 +47,7 @@ func stringsIn(row any) (found []string) {
 
 func TestFaultAlertsDoNotQuoteOtherNamespaces(t *testing.T) {
 	l := newLab(t)
-	l.putRow(tableNodes, &model.Node{ID: "n1", Name: "n1", Fault: &model.NodeFault{
+	l.putRow(tableNodes, &model.Node{ID: "n1", Name: "n1", Status: model.NodeFaulty, Fault: &model.NodeFault{
 		Reason: "cannot start /srv/payroll", ProbeError: "too many processes", Failed: []model.StartRecord{{Namespace: "payroll"}},
 	}})
 	cond := &model.Condition{Event: model.EventNodeFaulty, Subject: "n1", Text: "node n1 is faulty: cannot start /srv/payroll"}

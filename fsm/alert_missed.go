@@ -3,7 +3,6 @@ package fsm
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -52,7 +51,7 @@ func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
 		return model.UndoneCancelled
 	case row == nil:
 		return ""
-	case result == model.RunCancelled && row.Failure.Is(model.CauseCancelled) && strings.HasPrefix(row.Failure.Text, reasonCancelled):
+	case result == model.RunCancelled && row.Failure.IsCancelledOnRequest():
 		return model.UndoneCancelled
 	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row):
 		return model.UndoneMissed

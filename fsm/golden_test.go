@@ -311,7 +311,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.AuditRow]():        {"Namespaces"},
 	reflect.TypeFor[model.ExitResult]():      {"HTTPStatus", "IdleTimeout", "BodyMismatch"},
 	reflect.TypeFor[model.Reads]():           {"Bodies"},
-	reflect.TypeFor[model.Cause]():           {"App", "Jobs"},
+	reflect.TypeFor[model.Cause]():           {"App", "Jobs", "OnRequest"},
 	reflect.TypeFor[model.ScaleStep]():       {"ErrorCode"},
 	reflect.TypeFor[model.ApplyDeclared]():   {"Apps"},
 	reflect.TypeFor[model.HTTPCall]():        {"Query", "ExpectedBody"},

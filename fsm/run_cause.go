@@ -246,7 +246,8 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	case r.TimedOut:
 		return &model.Cause{Kind: model.CauseTimeout, Until: r.Deadline, Text: "the run reached the job's timeout of " + c.Spec(r).Timeout.String()}
 	case r.State == model.RunCancelled:
-		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy)}
+		onRequest := r.Reason == reasonCancelled && c.supports(model.FeatureTextFreeDecisions)
+		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy), OnRequest: onRequest}
 	}
 	if s := c.Culprit(r); s != nil {
 		cause := c.causeOfShard(s)

@@ -1,35 +1,16 @@
 package model
 
-import (
-	"slices"
-	"strings"
-
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
-)
+import "slices"
 
 // Admin text is text that comes from an admin's commands and settings: the fence, the autoscaler's provider, the backup
 // directory, the output store and the agent's configuration file. It can contain passwords, so only admins and the
 // agent's log get it. Others learn only what is failing.
+//
+// Admin text always has a field of its own, which this file replaces. Alerts and the history are computed from the
+// replaced fields, so they never contain it.
 
 // hiddenAdminText replaces admin text.
 const hiddenAdminText = "the details are shown only to admins and in the agent's log"
-
-// quotedAdminText matches the message of a problem from the words that introduce admin text to its end. Earlier
-// versions stored such messages in alerts and in the history, so these words must stay even if the messages change.
-var quotedAdminText = lazyregexp.New(`(?s)(` + strings.Join([]string{
-	`cannot be fenced, so its work waits`,
-	`the command of the fence block cannot be run`,
-	`reload was refused, so the agent keeps its previous settings`,
-	`the latest backup on node \S+ failed`,
-	`because node \S+ cannot write a backup`,
-	`cannot use the output store, and keeps its copies on its own disk`,
-	`(?:the provider is failing|scaling \w+ failed) for request \S+`,
-}, "|") + `): .*`)
-
-// HideAdminText returns the stored message of a problem without the admin text that it quotes.
-func HideAdminText(message string) string {
-	return quotedAdminText().ReplaceAllString(message, "$1: "+hiddenAdminText)
-}
 
 // WithoutAdminText returns the load as it is shown to those who are not admins.
 func (l NodeLoad) WithoutAdminText() NodeLoad {
@@ -42,16 +23,24 @@ func (l NodeLoad) WithoutAdminText() NodeLoad {
 	if l.Findings != nil {
 		l.Findings = &NodeFindings{Errors: slices.Clone(l.Findings.Errors), Expiries: l.Findings.Expiries}
 		for i := range l.Findings.Errors {
-			if e := &l.Findings.Errors[i]; e.hasAdminText() {
-				summary, _, _ := strings.Cut(e.Text, ": ")
-				e.Text = summary + ": " + hiddenAdminText
-			}
+			l.Findings.Errors[i].separateAdminDetail()
+			hide(&l.Findings.Errors[i].AdminDetail)
 		}
 	}
 	return l
 }
 
-// hasAdminText reports whether the cause of the error, which follows the first colon of its text, is admin text.
+// WithCause returns the error with its cause, which goes into AdminDetail if it is admin text, and into Text otherwise.
+func (e NodeError) WithCause(cause error) NodeError {
+	if e.hasAdminText() {
+		e.AdminDetail = cause.Error()
+	} else {
+		e.Text += ": " + cause.Error()
+	}
+	return e
+}
+
+// hasAdminText reports whether the cause of the error is admin text.
 func (e *NodeError) hasAdminText() bool {
 	return e.Kind == NodeErrorFence || e.Kind == NodeErrorReload || e.Kind == NodeErrorSetting && e.Subject == "fence"
 }

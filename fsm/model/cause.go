@@ -106,6 +106,8 @@ type Cause struct {
 	Until Time `codec:"u,omitempty" json:"until,omitzero"`
 	// Offset is the amount by which a clock was ahead.
 	Offset Duration `codec:"o,omitempty" json:"offset,omitempty"`
+	// OnRequest is set if a person has cancelled the run. Use [Cause.IsCancelledOnRequest] to read it.
+	OnRequest bool `codec:"rq,omitempty" json:"-"`
 }
 
 // NodeGroup is a group of nodes that could not take work for the same reason.

@@ -416,4 +416,7 @@ const (
 const (
 	// FeatureSealedValues encrypts the outputs, items and parameters that contain secrets.
 	FeatureSealedValues Feature = 11
+	// FeatureTextFreeDecisions records in a field that a run was cancelled on request, and builds the text about a faulty
+	// node from the node's row. Neither then depends on the wording of a message.
+	FeatureTextFreeDecisions Feature = 11
 )

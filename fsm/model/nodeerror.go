@@ -51,14 +51,25 @@ type NodeError struct {
 	Job string `json:"job,omitempty"`
 	// Subject is the path, file, setting or token that the error concerns, if any.
 	Subject string `json:"subject,omitempty"`
-	// Text says in English what failed and why. It does not name the node.
+	// Text says in English what failed, and why unless admin_detail does. It does not name the node.
 	Text string `json:"text"`
+	// AdminDetail is the cause, if that comes from an admin's commands or settings. It may contain passwords, so only
+	// admins get it.
+	AdminDetail string `json:"admin_detail,omitempty"`
 	// Fix says in English what to do.
 	Fix string `json:"fix"`
 	// Since is the cluster time at which the node's current agent first saw the error.
 	Since Time `json:"since"`
 	// More is the number of further errors of this kind that the node has left out of its report.
 	More int `json:"more,omitempty"`
+}
+
+// Message returns what has failed and why.
+func (e *NodeError) Message() string {
+	if e.AdminDetail == "" {
+		return e.Text
+	}
+	return e.Text + ": " + e.AdminDetail
 }
 
 // Kinds of things on a node that expire.

@@ -28,6 +28,9 @@ const HeldBy = "; held by "
 // hiddenHolder replaces the name of a job that the reader may not see.
 const hiddenHolder = "a job of another namespace"
 
+// Holder returns an item of the list that follows [HeldBy]. [Scope.HideHolders] depends on this form.
+func Holder(job JobKey, run string) string { return job.String() + " (run " + run + ")" }
+
 // NameOf returns the name of a job, or a phrase that stands for it if the job is outside the scope.
 func (s Scope) NameOf(job JobKey) string {
 	if !s.Has(job.Namespace) {

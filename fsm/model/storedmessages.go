@@ -1,6 +1,10 @@
 package model
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+)
 
 // This file reads the messages that released versions have stored without a code. These messages must not be reworded.
 
@@ -39,4 +43,34 @@ func ExitCodeIn(reason string) (code string, ok bool) {
 func WithoutHolders(text string) string {
 	obstacle, _, _ := strings.Cut(text, HeldBy)
 	return obstacle
+}
+
+// storedAdminText matches the message of a problem from the words that introduce admin text to its end. Only records from
+// before log format 10 contain admin text, so these are the words of those versions, whatever the messages say today.
+var storedAdminText = lazyregexp.New(`(?s)(` + strings.Join([]string{
+	`cannot be fenced, so its work waits`,
+	`the command of the fence block cannot be run`,
+	`reload was refused, so the agent keeps its previous settings`,
+	`the latest backup on node \S+ failed`,
+	`because node \S+ cannot write a backup`,
+	`cannot use the output store, and keeps its copies on its own disk`,
+	`(?:the provider is failing|scaling \w+ failed) for request \S+`,
+}, "|") + `): .*`)
+
+// HideStoredAdminText returns the message of a problem without the admin text that an old version may have stored in it.
+func HideStoredAdminText(message string) string {
+	return storedAdminText().ReplaceAllString(message, "$1: "+hiddenAdminText)
+}
+
+// separateAdminDetail fills AdminDetail in the report of a 0.5.0 node, which has that detail after the first colon of Text.
+func (e *NodeError) separateAdminDetail() {
+	if e.AdminDetail == "" && e.hasAdminText() {
+		e.Text, e.AdminDetail, _ = strings.Cut(e.Text, ": ")
+	}
+}
+
+// IsCancelledOnRequest reports whether a person has cancelled the run, even if that was recorded before log format 11.
+// c may be nil.
+func (c *Cause) IsCancelledOnRequest() bool {
+	return c.Is(CauseCancelled) && (c.OnRequest || strings.HasPrefix(c.Text, "cancelled on request"))
 }

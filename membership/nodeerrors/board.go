@@ -41,14 +41,13 @@ func NewBoard(now func() model.Time) *Board {
 	return &Board{now: now, byKind: map[string]map[key]entry{}}
 }
 
-// Update sets the error e with cause appended to its text, or clears it if cause is nil.
+// Update sets the error e with its cause, or clears it if cause is nil.
 func (b *Board) Update(e model.NodeError, cause error) {
 	if b == nil {
 		return
 	}
 	if cause != nil {
-		e.Text += ": " + cause.Error()
-		b.SetWhile(e, nil)
+		b.SetWhile(e.WithCause(cause), nil)
 		return
 	}
 	b.mu.Lock()

@@ -74,6 +74,7 @@ func bounded(errs []model.NodeError, limit int) []model.NodeError {
 		}
 		e.Namespace, e.Job = oneLine(e.Namespace, maxField), oneLine(e.Job, maxField)
 		e.Subject, e.Text, e.Fix = oneLine(e.Subject, maxField), oneLine(e.Text, maxText), oneLine(e.Fix, maxField)
+		e.AdminDetail = oneLine(e.AdminDetail, maxText)
 		kept = append(kept, e)
 	}
 	return kept

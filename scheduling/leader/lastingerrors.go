@@ -43,9 +43,9 @@ func (l *Leader) reportAfterZone(job *model.Job, err error) {
 func (l *Leader) reportFence(lost *model.Node, err error) {
 	l.Errors.SetWhile(model.NodeError{
 		Kind: model.NodeErrorFence, Subject: lost.Name,
-		Text: fmt.Sprintf("the lost node %s cannot be fenced, so its work waits: %v", lost.Name, err),
+		Text: fmt.Sprintf("the lost node %s cannot be fenced, so its work waits", lost.Name),
 		Fix:  fmt.Sprintf(`fix the fence, or switch the machine off and run "rota node confirm-dead %s"`, lost.Name),
-	}, func() bool {
+	}.WithCause(err), func() bool {
 		v := l.Store.Read()
 		n := v.Node(lost.ID)
 		return n != nil && l.isSilent(n.ID) && mayStillRun(v, n)

@@ -15,7 +15,7 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 		version := v.Version(item.JobKey(), item.Version)
 		shown[i] = n.masked(item)
 		if item.IsCondition() { // an earlier version may have stored the alert
-			shown[i].Reason = model.HideAdminText(shown[i].Reason)
+			shown[i].Reason = model.HideStoredAdminText(shown[i].Reason)
 		}
 		if spec.NoOutput || version == nil { // without its version, the secrets of a job are not known
 			shown[i].Tail = nil

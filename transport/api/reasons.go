@@ -14,6 +14,9 @@ const (
 	ReasonMissingParam = "missing_param"
 	// ReasonSecured means that TLS is required because the cluster is secured.
 	ReasonSecured = "secured"
+	// ReasonArchiveGap means that another server may have the run, because this server's archive is incomplete before the
+	// time that the subject gives.
+	ReasonArchiveGap = "archive_gap"
 )
 
 // ErrorReason returns the reason and the subject of the StatusError in err's chain. Both may be empty.

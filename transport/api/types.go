@@ -429,10 +429,10 @@ type Error struct {
 type ErrorBody struct {
 	// Code identifies the kind of error, for use by programs.
 	Code string `json:"code"`
-	// Reason distinguishes some errors that have the same code: unknown_field, unknown_route, missing_param or secured.
-	// Later versions add reasons.
+	// Reason distinguishes some errors that have the same code: unknown_field, unknown_route, missing_param, secured
+	// or archive_gap. Later versions add reasons.
 	Reason string `json:"reason,omitempty"`
-	// Subject is the name of the unknown field or the missing parameter.
+	// Subject is the name of the unknown field or the missing parameter, or the time at which the gap ends.
 	Subject string `json:"subject,omitempty"`
 	// Message describes the error for people. Its wording can change between versions.
 	Message string `json:"message"`

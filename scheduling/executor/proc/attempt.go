@@ -294,14 +294,14 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	return r
 }
 
-// failedStart is the result of an exec that did not happen.
-func (a *attempt) failedStart(text string) *Result {
+// failedStart is the result of an exec that did not happen. kind is its StartFailure.
+func (a *attempt) failedStart(kind, text string) *Result {
 	if masking := a.out.masking; masking != nil {
 		text = masking.set.Message(text)
 	}
 	return &Result{
 		ID: a.id, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, Error: text,
-		EndedAt: wall(), EndedMono: Mono(),
+		StartFailure: kind, EndedAt: wall(), EndedMono: Mono(),
 	}
 }
 

@@ -67,6 +67,7 @@ func (r *Result) addContainerFailure(text string) {
 		text += ": " + strings.ToValidUTF8(line, "\uFFFD")
 	}
 	r.ExitResult, r.Error = model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, text
+	r.StartFailure = startFailedOther
 }
 
 // RootlessProblems lists what a user (see StartRequest) lacks for rootless podman with the given PATH. It returns

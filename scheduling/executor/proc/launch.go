@@ -58,15 +58,15 @@ func (l *launch) queue(f found, err error) {
 func (l *launch) stop(err error) {
 	var failure startFailure
 	if errors.As(err, &failure) {
-		l.fail(failure.Error())
+		l.fail(classifyStart(failure.error), failure.Error())
 		return
 	}
 	l.answer(err)
 }
 
 // fail ends the attempt with a result instead of a process.
-func (l *launch) fail(text string) {
-	l.m.endSoon(l.a, l.a.failedStart(text))
+func (l *launch) fail(kind, text string) {
+	l.m.endSoon(l.a, l.a.failedStart(kind, text))
 	l.answer(nil)
 }
 
@@ -131,7 +131,7 @@ func (l *launch) settle(r forkReply) {
 	case r.err != nil:
 		l.a.abandon()
 		l.m.groups.Discard(l.a.group)
-		go func() { l.fail(l.explain(r.err)) }() // it reads files, which may hang
+		go func() { l.fail(classifyFork(r.err), l.explain(r.err)) }() // it reads files, which may hang
 	default:
 		l.m.run(l.a, l.req, r)
 		l.answer(nil)

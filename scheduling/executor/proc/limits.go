@@ -1,6 +1,7 @@
 package proc
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -35,18 +36,44 @@ func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
 	return g, err
 }
 
+// The values of [Result.StartFailure].
+const (
+	startLackedGroup = "no_group"
+	startFailedOther = "other"
+)
+
+// classifyStart returns the StartFailure for an error that has occurred before the fork. A limit that the kernel refuses,
+// such as more cores than the service has, is the task's mistake, and not a lack of a cgroup.
+func classifyStart(err error) string {
+	if errors.Is(err, cgroup.ErrNoGroup) && !errors.Is(err, unix.EINVAL) {
+		return startLackedGroup
+	}
+	return startFailedOther
+}
+
+// classifyFork returns the StartFailure for the error of a fork.
+func classifyFork(err error) string {
+	if errors.Is(err, unix.EOPNOTSUPP) { // clone3 returns this for a cgroup that cannot contain processes
+		return startLackedGroup
+	}
+	return startFailedOther
+}
+
 // LacksGroup reports whether the start failed because its cgroup could not be created or entered, on a host that has
-// cgroups. A limit that the kernel refuses, such as more cores than the service has, is the task's mistake instead. The
-// decision uses the error's text, which is the same from every version of the supervisor.
+// cgroups.
 func (r *Result) LacksGroup() bool {
+	if r.Outcome == model.AttemptStartFailed && r.StartFailure == "" {
+		return r.textLacksGroup()
+	}
+	return r.StartFailure == startLackedGroup
+}
+
+// textLacksGroup is LacksGroup for a 0.5.0 supervisor, whose messages it matches.
+func (r *Result) textLacksGroup() bool {
 	endsWith := func(errno unix.Errno) bool { return strings.HasSuffix(r.Error, ": "+errno.Error()) }
-	switch {
-	case r.Outcome != model.AttemptStartFailed:
-		return false
-	case strings.HasPrefix(r.Error, cgroup.ErrNoGroup.Error()):
+	if strings.HasPrefix(r.Error, "make control group") {
 		return !endsWith(unix.EINVAL)
 	}
-	// clone3 returns this error for a cgroup that cannot contain processes.
 	forkFailed := strings.HasPrefix(r.Error, "cannot start ") && !strings.Contains(r.Error, ": working directory ")
 	return forkFailed && endsWith(unix.EOPNOTSUPP)
 }

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
@@ -326,5 +328,24 @@ func TestALimitThatTheKernelRefuses(t *testing.T) {
 	req.Pids = model.MaxPids + 1
 	if r := h.run(req); r.Outcome != model.AttemptStartFailed || r.LacksGroup() {
 		t.Errorf("%+v: %s", r.ExitResult, r.Error)
+	}
+}
+
+func TestALackOfGroupsDoesNotDependOnTheMessage(t *testing.T) {
+	failed := model.ExitResult{Outcome: model.AttemptStartFailed}
+	noGroup := func(errno unix.Errno) string { return classifyStart(fmt.Errorf("%w: %w", cgroup.ErrNoGroup, errno)) }
+	for _, c := range []struct {
+		kind, text string
+		want       bool
+	}{
+		{noGroup(unix.EROFS), "any words", true},
+		{noGroup(unix.EINVAL), "make control group", false},
+		{classifyFork(unix.EOPNOTSUPP), "any words", true},
+		{classifyFork(unix.ENOENT), "make control group", false},
+		{"", "make control group: read-only file system", true}, // from a 0.5.0 supervisor
+	} {
+		if r := (Result{ExitResult: failed, StartFailure: c.kind, Error: c.text}); r.LacksGroup() != c.want {
+			t.Errorf("%+v", c)
+		}
 	}
 }

@@ -54,7 +54,7 @@ func testOutcomes(t *testing.T, h *harness) {
 		{"stdin is empty", shell("", "cat; exit 4"), Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 4}}, ""},
 		{"environment", StartRequest{Argv: []string{"/usr/bin/env"}, Env: []string{"A=b"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("A=b\nROTA_MARK=" + h.mark("environment") + "\n"), Truncated: true}, ""},
 	}
-	times := cmpopts.IgnoreFields(Result{}, "CPUTime", "PeakMemory", "StartedAt", "EndedAt", "StartedMono", "EndedMono", "Error")
+	times := cmpopts.IgnoreFields(Result{}, "CPUTime", "PeakMemory", "StartedAt", "EndedAt", "StartedMono", "EndedMono", "Error", "StartFailure")
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			tt.req.ID, tt.want.ID = tt.name, tt.name

@@ -163,6 +163,8 @@ type Result struct {
 	// Error says why a start failed, which limit ended the attempt, or what else
 	// went wrong.
 	Error string `json:"error,omitempty"`
+	// StartFailure classifies a failed start. It is empty in the results of a 0.5.0 supervisor.
+	StartFailure string `json:"start_failure,omitempty"`
 	// StartedAt and EndedAt are Unix nanoseconds of the wall clock. StartedAt
 	// is 0 where nothing was executed.
 	StartedAt int64 `json:"started_at,omitempty"`

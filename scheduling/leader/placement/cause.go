@@ -206,7 +206,7 @@ func (u *usage) addTo(cause *model.Cause) *model.Cause {
 	var names []string
 	for _, s := range u.first {
 		cause.Runs = append(cause.Runs, s.RunID)
-		names = append(names, fmt.Sprintf("%s (run %s)", s.JobKey(), s.RunID))
+		names = append(names, model.Holder(s.JobKey(), s.RunID))
 	}
 	if u.more {
 		names = append(names, "and others")

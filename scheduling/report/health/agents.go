@@ -102,7 +102,7 @@ func (h *Health) addNodeErrors(c *collector, wanted func(*model.NodeError) bool)
 func (h *Health) describeNodeError(e *sharedError) api.Problem {
 	p := api.Problem{
 		Kind: e.Kind, Namespace: e.Namespace, Job: e.Job, Subject: cmp.Or(e.Subject, e.Kind), Node: onlyOne(e.nodes), Since: e.Since,
-		Text: h.text("node %s: %s", e.nodes[0], e.Text), Fix: e.Fix,
+		Text: h.text("node %s: %s", e.nodes[0], e.Message()), Fix: e.Fix,
 	}
 	if e.Job != "" {
 		p.Subject = strings.TrimSpace(e.Job + " " + e.Subject)

@@ -81,7 +81,7 @@ func FindAnyRun(s *report.State, text string) (*model.Run, error) {
 		return nil, errAmbiguous(prefix, runs[0].ID, runs[1].ID)
 	}
 	if until := s.ArchiveGapUntil(); until != 0 {
-		err = fmt.Errorf("%w; this server's archive is incomplete before %s, so another server may have the run", err, until.Seconds())
+		err = &respond.ArchiveGapError{NotFound: err, Until: until}
 	}
 	return nil, err
 }

@@ -123,6 +123,20 @@ func BadBody(err error) error {
 	return &Error{http.StatusBadRequest, bodyOf(err, api.CodeBadRequest, "invalid request body: "+err.Error())}
 }
 
+// ArchiveGapError means that a run was not found on a server whose archive is incomplete before Until.
+type ArchiveGapError struct {
+	NotFound error
+	Until    model.Time
+}
+
+// Error returns a message that points to the other servers.
+func (e *ArchiveGapError) Error() string {
+	return fmt.Sprintf("%s; this server's archive is incomplete before %s, so another server may have the run", e.NotFound, e.Until.Seconds())
+}
+
+// Unwrap returns NotFound.
+func (e *ArchiveGapError) Unwrap() error { return e.NotFound }
+
 // bodyOf returns the body of an error response, with the reason of err if it has one.
 func bodyOf(err error, code, message string) api.ErrorBody {
 	body := api.ErrorBody{Code: code, Message: message}
@@ -130,6 +144,8 @@ func bodyOf(err error, code, message string) api.ErrorBody {
 		body.Reason, body.Subject = api.ReasonUnknownField, model.ClipWhole(bad.UnknownField, model.MaxNameLength)
 	} else if missing, ok := errors.AsType[*model.MissingParamError](err); ok {
 		body.Reason, body.Subject = api.ReasonMissingParam, missing.Param
+	} else if gap, ok := errors.AsType[*ArchiveGapError](err); ok {
+		body.Reason, body.Subject = api.ReasonArchiveGap, gap.Until.Seconds()
 	} else if errors.Is(err, transport.ErrPlain) {
 		body.Reason = api.ReasonSecured
 	}

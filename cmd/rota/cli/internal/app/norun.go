@@ -3,7 +3,6 @@ package app
 import (
 	"errors"
 	"fmt"
-	"strings"
 	"unicode"
 
 	"github.com/rota-scheduler/rota/transport/api"
@@ -25,8 +24,8 @@ func (a *App) NoSuchRun(name string, cause error) error {
 	text := fmt.Sprintf(`no run or job named %q was found in namespace %s; list them with "rota runs" and "rota jobs"`, name, a.JobKey(name).Namespace)
 	if api.IsRunID(name) && unicode.IsDigit(rune(name[0])) { // every ID begins with a digit, and few names of jobs do
 		text += ". The run may no longer be kept"
-		if _, gap, found := strings.Cut(cause.Error(), "; "); found && api.ErrorCode(cause) == api.CodeNotFound {
-			text += ": " + gap
+		if reason, until := api.ErrorReason(cause); reason == api.ReasonArchiveGap {
+			text += ": this server's archive is incomplete before " + until + ", so another server may have the run"
 		}
 	}
 	return &NoRunError{Cause: cause, Text: text}

@@ -100,7 +100,7 @@ func errorFacts(n *api.Node, now time.Time) []nodeFact {
 		facts = append(facts, nodeFact{"Certificate", c.Subject + ": " + state})
 	}
 	for _, e := range n.Measured.Errors() {
-		text := e.Text
+		text := e.Message()
 		if e.Job != "" {
 			text = fmt.Sprintf("job %s: %s", model.JobKey{Namespace: e.Namespace, Name: e.Job}, text)
 		}
