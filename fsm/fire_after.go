@@ -195,9 +195,9 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 	origin := model.Origin{Trigger: model.TriggerAfter, UpstreamRunID: upstream.RunID, UpstreamAt: upstream.For, UpstreamDay: upstream.Day}
 	run := c.newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
 	if before := c.Run(upstream.RunID); before != nil {
-		c.setStarter(run, jobAsStarter(before.Job))
+		c.setStarter(run, JobAsStarter(before.Job))
 	} else if len(spec.After) == 1 { // the run has left memory while this job was busy
-		c.setStarter(run, jobAsStarter(spec.After[0]))
+		c.setStarter(run, JobAsStarter(spec.After[0]))
 	}
 	if admitEventRun(c, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {

@@ -320,6 +320,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[WaitDecision]():          {"Gate", "SameParams"},
 	reflect.TypeFor[model.MaskedOutput]():    {"SealedOutput", "SealedItems", "Relay"},
 	reflect.TypeFor[model.MaskedParams]():    {"Sealed", "OverlapGroup", "Digest", "Error"},
+	reflect.TypeFor[model.Erasure]():         {"MoreRunIDs"},
+	reflect.TypeFor[EraseHistory]():          {"Related"},
 	reflect.TypeFor[model.HandlerResult]():   {"Sealed"},
 	reflect.TypeFor[Callback]():              {"Sealed"},
 	reflect.TypeFor[model.Caller]():          {"Shard", "Root", "Reserved"},

@@ -160,7 +160,7 @@ func (s *restoration) inheritArchive(settings *model.Settings) {
 	settings.Archive = withAncestors(settings.Archive, ancestors...)
 	erasures := slices.Concat(backup.Erasures, settings.Archive.Erasures) // a copied file may predate those of the backup
 	slices.SortStableFunc(erasures, func(a, b model.Erasure) int { return cmp.Compare(a.Index, b.Index) })
-	erasures = slices.Compact(erasures)
+	erasures = withoutRepeats(erasures)
 	settings.Archive.Erasures = erasures[max(0, len(erasures)-maxErasures):]
 }
 

@@ -230,3 +230,40 @@ func TestWithRecordsChangesOnlyItsCopy(t *testing.T) {
 		t.Error("the state has changed")
 	}
 }
+
+func TestAnErasureWaitsForRelatedRuns(t *testing.T) {
+	l, _ := archivingLab(t, model.History{})
+	next := spec("next", 0)
+	next.Params = []model.Param{{Name: "p", Default: new("")}}
+	l.put(next)
+	job := spec("b", 0)
+	job.Notify = []model.Notify{{Kind: model.NotifyJob, On: []string{model.EventSuccess}, Job: "next", Params: map[string]string{"p": "${run.id}"}}}
+	l.put(job)
+	l.succeed("b", "notifies", false)
+	l.wantRefusal(l.apply(model.OpEraseHistory, EraseHistory{At: l.now, Job: key("b"), RunID: "notifies"}).Err, "about to pass values to job next")
+
+	l.succeed("a", "r", false)
+	l.succeed("next", "unrelated", false)
+	l.succeed("next", "ended", false)
+	l.took(l.start("next", "active"))
+	erase := EraseHistory{At: l.now, Job: key("a"), RunID: "r", Related: map[string][]string{"next": {"ended", "", "active"}}}
+	l.wantRefusal(l.apply(model.OpEraseHistory, erase).Err, "run active of job next must be erased too")
+	work(l, "active", nil)
+	l.must(model.OpEraseHistory, erase)
+	if v := l.view(); v.Run("r") != nil || v.Run("ended") != nil || v.Run("active") != nil || v.Run("unrelated") == nil {
+		t.Error("the erasure has not removed exactly the run and its related runs")
+	}
+	checkInvariants(t, l.view())
+}
+
+func TestRelatedRunsAreBounded(t *testing.T) {
+	l, _ := archivingLab(t, model.History{})
+	erase := EraseHistory{At: l.now, Job: key("a"), RunID: "r", Related: map[string][]string{}}
+	for i := range model.MaxRelatedRuns {
+		erase.Related["b"] = append(erase.Related["b"], fmt.Sprint("r", i))
+	}
+	l.must(model.OpEraseHistory, erase)
+	l.wantRefusal(l.apply(model.OpEraseHistory, erase).Err, "related runs can be erased within 30 days")
+	erase.At = l.now.Add(keepErasureFor)
+	l.must(model.OpEraseHistory, erase)
+}

@@ -15,12 +15,13 @@ func (v *View) setStarter(run *model.Run, starter string) {
 	}
 }
 
-func jobAsStarter(name string) string { return "job " + name }
+// JobAsStarter returns the starter of the runs that a job calls or notifies.
+func JobAsStarter(name string) string { return "job " + name }
 
 // starterOf returns the starter of a requested run. A request without an actor comes from a notify block.
 func (c *change) starterOf(cmd *StartRun) string {
 	if upstream := c.Run(cmd.Upstream); cmd.Notified && upstream != nil {
-		return jobAsStarter(upstream.Job)
+		return JobAsStarter(upstream.Job)
 	}
 	return c.actor.String()
 }

@@ -1,5 +1,7 @@
 package model
 
+import "slices"
+
 // Archive is the replicated part of the archive. The records themselves are in the files of each server. A value is
 // replaced, never changed.
 type Archive struct {
@@ -27,8 +29,9 @@ type LogRange struct {
 type Erasure struct {
 	// Job has no name if the whole namespace was erased.
 	Job JobKey `codec:"j"`
-	// RunID is set if only that run was erased.
-	RunID string `codec:"r,omitempty"`
+	// RunID is set if only that run was erased, and those in MoreRunIDs, which is sorted.
+	RunID      string   `codec:"r,omitempty"`
+	MoreRunIDs []string `codec:"m,omitempty"`
 	// Index and At are those of the command. It erases the runs that had ended by Index, and the archived outcomes that
 	// were due up to At.
 	Index uint64 `codec:"i"`
@@ -42,8 +45,16 @@ func (e *Erasure) Includes(job JobKey) bool {
 
 // ErasesRun reports whether the erasure applies to a run of a job that it includes.
 func (e *Erasure) ErasesRun(id string, modifyIndex uint64) bool {
-	return modifyIndex <= e.Index && (e.RunID == "" || e.RunID == id)
+	return modifyIndex <= e.Index && (e.RunID == "" || e.RunID == id || e.hasMore(id))
 }
+
+func (e *Erasure) hasMore(id string) bool {
+	_, found := slices.BinarySearch(e.MoreRunIDs, id)
+	return found
+}
+
+// MaxRelatedRuns is how many related runs the erasures of 30 days can name together. The state must remember their IDs.
+const MaxRelatedRuns = 50_000
 
 // ErasesFire reports whether the erasure applies to an outcome of a job that it includes.
 func (e *Erasure) ErasesFire(scheduledAt Time) bool { return e.RunID == "" && scheduledAt <= e.At }

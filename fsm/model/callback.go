@@ -23,6 +23,11 @@ type JobStart struct {
 	Inputs *StartInputs `codec:"in,omitempty"`
 }
 
+// PassesValues reports whether the start gives parameters to its job. s may be nil.
+func (s *JobStart) PassesValues() bool {
+	return s != nil && (len(s.Params) > 0 || s.Output != "" || s.Inputs != nil)
+}
+
 // StartInputs holds the values to which a notify block refers, as they were at the time of its event.
 type StartInputs struct {
 	// Values holds the value of each reference. It is masked if the exact value is sealed.

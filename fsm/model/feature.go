@@ -419,4 +419,6 @@ const (
 	// FeatureTextFreeDecisions records in a field that a run was cancelled on request, and builds the text about a faulty
 	// node from the node's row. Neither then depends on the wording of a message.
 	FeatureTextFreeDecisions Feature = 11
+	// FeatureRelatedErasures lets an erasure include the runs that have received parameters from the erased ones.
+	FeatureRelatedErasures Feature = 11
 )

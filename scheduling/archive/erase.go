@@ -98,7 +98,9 @@ func mayHaveErased(s *segment, x *erasures, obeyed uint64) (found bool, err erro
 			return runIDIn(key) == id
 		}
 		return eachJob(tx, func(job model.JobKey) {
-			found = found || slices.ContainsFunc(x.of(job), func(e model.Erasure) bool { return e.Index > obeyed && (e.RunID == "" || hasRun(e.RunID)) })
+			found = found || slices.ContainsFunc(x.of(job), func(e model.Erasure) bool {
+				return e.Index > obeyed && (e.RunID == "" || hasRun(e.RunID) || slices.ContainsFunc(e.MoreRunIDs, hasRun))
+			})
 		})
 	})
 	return found, err

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -110,6 +111,79 @@ func TestAnArchivedRunIsReadLikeAnyOther(t *testing.T) {
 		p.expect(0, "may be incomplete", "runs", "sync")
 	}
 	p.expect(0, "erase_history +job sync", "audit")
+}
+
+// relatedJobs pass a parameter through a call and then a notify block. Each keeps one run in memory.
+const relatedJobs = `
+job "migrate" {
+  history { runs = 1 }
+  param "password" { default = "" }
+  task "call" {
+    driver = "job"
+    job    = "login"
+    params = { password = params.password }
+  }
+  task "check" {
+    depends_on = ["call"]
+    driver     = "shell"
+    command    = "test $ROTA_PARAM_PASSWORD = other"
+  }
+}
+job "login" {
+  history { runs = 1 }
+  param "password" { default = "" }
+  task "main" { command = "true" }
+  notify "job" {
+    on     = ["success"]
+    job    = "record"
+    params = { password = params.password }
+  }
+}
+job "record" {
+  history { runs = 1 }
+  param "password" { default = "" }
+  task "main" { command = "true" }
+}`
+
+func TestEraseIncludesTheRunsThatReceivedTheParams(t *testing.T) {
+	t.Parallel()
+	const password = "pw-4711-c09d7e"
+	c := cluster.Start(t, cluster.Options{Nodes: 1})
+	p := past{t, c, c.Nodes[0]}
+	clusterOf(t, c)
+	apply(t, c, relatedJobs)
+	recorded := func(runs int) {
+		p.expect(0, fmt.Sprintf("(record,.*succeeded.*){%d}", runs), "runs", "record", "--csv")
+	}
+	id := strings.TrimSpace(p.expect(0, "", "run", "migrate", "-q", "--param", "password="+password))
+	waitRun(t, c.Client(0), id)
+	recorded(1)
+	p.expect(1, "failed", "retry", id, "--latest", "--wait")
+	recorded(2)
+	p.expect(0, "", "run", "migrate", "--wait", "--param", "password=other")
+	recorded(3)
+	p.expect(0, "", "run", "login", "--wait", "--param", "password=by-hand")
+	recorded(4)
+	p.n.Restart() // it writes the archive
+	c.WaitReady()
+
+	p.expect(0, "would erase run "+id+".* 5 related runs:.*job login.*job record.*job migrate.*Nothing was changed", "erase", id)
+	p.expect(0, "Erased run "+id+".* 5 related runs", "erase", id, "--yes")
+	if rows := p.expect(0, "", "runs", "--csv"); strings.Contains(rows, password) || strings.Count(rows, "other") != 3 {
+		t.Errorf("after the erasure of a run:\n%s", rows)
+	}
+	cluster.Eventually(t, settleWithin, "the removal from the archive's files", func() error {
+		for path, data := range contentsOf(filepath.Join(p.n.Dir, "history")) {
+			if containsInAnyForm(slices.Concat(data, zstdFramesIn(data)), password) {
+				return fmt.Errorf("the password is in %s", path)
+			}
+		}
+		return nil
+	})
+	p.expect(0, "Erased 1 run of job migrate, and 2 related runs", "erase", "--job", "migrate", "--yes")
+	if rows := p.expect(0, "", "runs", "--csv"); strings.Contains(rows, "other") || strings.Count(rows, "by-hand") != 2 {
+		t.Errorf("after the erasure of a job:\n%s", rows)
+	}
 }
 
 func TestTheArchiveOutlivesItsCluster(t *testing.T) {

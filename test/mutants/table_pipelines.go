@@ -9,6 +9,12 @@ var pipelineMutants = []mutant{
 		test:    "^TestSecretValuesAreNeitherStoredNorShown$", in: "./test/e2e",
 	},
 	{
+		name: "erase-one-generation", breaks: "an erasure misses the runs that a called run has notified.",
+		promise: "an erased parameter remains in no run (P9).",
+		edits:   []edit{{"scheduling/report/related.go", `s.erased[run.ID], s.jobs[run.Job], s.lowest = true, true, min(s.lowest, run.CreateIndex)`, `s.erased[run.ID], s.jobs[run.Job] = true, true`}},
+		test:    "^TestEraseIncludesTheRunsThatReceivedTheParams$", in: "./test/e2e",
+	},
+	{
 		name: "stale-condition", breaks: "the answer to a condition counts after a retry.",
 		promise: "a decision counts at most once (rule 36).",
 		edits:   []edit{{"fsm/task_wait.go", ` || s.ModifyIndex != d.Seen`, ``}},

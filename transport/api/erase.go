@@ -3,6 +3,8 @@ package api
 import (
 	"context"
 	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Erase is a request to erase the past of a run, a job or a namespace. Set either run, or namespace with or without job.
@@ -29,8 +31,23 @@ type Erased struct {
 	Runs int `json:"runs"`
 	// Kept is the number of runs that were not erased, because they or the runs that have called them are active.
 	Kept int `json:"kept,omitempty"`
+	// Related lists the first 100 of the further runs that are erased, because they can have received parameters from the
+	// others: the runs that those have called or notified, new runs that have repeated them, and so on.
+	Related []RelatedRun `json:"related,omitempty"`
+	// RelatedRuns is the number of all those runs.
+	RelatedRuns int `json:"related_runs,omitempty"`
+	// GapUntil is set if the leader's archive is incomplete before that time, so that related runs may have been missed.
+	GapUntil model.Time `json:"gap_until,omitzero"`
 	// DryRun is true if nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// RelatedRun is a run that is erased together with another one of its namespace.
+type RelatedRun struct {
+	// ID is the ID of the run.
+	ID string `json:"id"`
+	// Job is the name of its job.
+	Job string `json:"job"`
 }
 
 // Erase removes ended runs from memory and from the archive. This cannot be undone.

@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"net/http"
 
@@ -15,6 +16,9 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
+// maxListedRelated is how many related runs a response lists.
+const maxListedRelated = 100
+
 // Erase serves POST /v1/erase.
 func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
 	var body api.Erase
@@ -22,11 +26,22 @@ func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	s := a.Lookup.State(a.View(r))
-	erased, err := targetOf(s, body)
+	erased, err := targetOf(r.Context(), s, body)
 	if err != nil {
 		return err
 	}
 	command := &fsm.EraseHistory{At: a.Clock(), Job: model.JobKey{Namespace: erased.Namespace, Name: erased.Job}, RunID: erased.Run}
+	if len(erased.Related) > 0 {
+		command.Related = map[string][]string{}
+	}
+	for _, run := range erased.Related {
+		command.Related[run.Job] = append(command.Related[run.Job], run.ID)
+	}
+	erased.RelatedRuns = len(erased.Related)
+	erased.Related = erased.Related[:min(erased.RelatedRuns, maxListedRelated)]
+	if erased.Job != "" {
+		erased.GapUntil = s.ArchiveGapUntil()
+	}
 	if body.DryRun {
 		if _, _, err := a.Try(model.OpEraseHistory, command); err != nil {
 			return err
@@ -45,8 +60,8 @@ func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, erased)
 }
 
-// targetOf checks a request, and describes what it erases.
-func targetOf(s *report.State, body api.Erase) (api.Erased, error) {
+// targetOf checks a request, and describes what it erases, with all related runs.
+func targetOf(ctx context.Context, s *report.State, body api.Erase) (api.Erased, error) {
 	if (body.Run == "") == (body.Namespace == "") || body.Run != "" && body.Job != "" {
 		return api.Erased{}, respond.BadRequest("set either run, or namespace with or without job")
 	}
@@ -55,7 +70,8 @@ func targetOf(s *report.State, body api.Erase) (api.Erased, error) {
 		if err != nil {
 			return api.Erased{}, err
 		}
-		return api.Erased{Run: run.ID, Namespace: run.Namespace, Job: run.Job, Runs: 1, DryRun: body.DryRun}, nil
+		related, err := s.RunsRelatedToRun(ctx, run)
+		return api.Erased{Run: run.ID, Namespace: run.Namespace, Job: run.Job, Runs: 1, Related: related, DryRun: body.DryRun}, err
 	}
 	jobs := model.Selector{Namespace: input.Name(body.Namespace), Name: input.Name(body.Job)}
 	if err := model.CheckName(jobs.Namespace); err != nil {
@@ -70,5 +86,9 @@ func targetOf(s *report.State, body api.Erase) (api.Erased, error) {
 			break
 		}
 	}
-	return erased, cmp.Or(lookup.CheckListed(s, jobs), unknown)
+	err := cmp.Or(lookup.CheckListed(s, jobs), unknown)
+	if err == nil && jobs.Name != "" { // runs pass parameters only within their namespace
+		erased.Related, err = s.RunsRelatedToJob(ctx, model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
+	}
+	return erased, err
 }

@@ -22,6 +22,9 @@ func eraseCommand(a *app.App) *cobra.Command {
 stored last output. For a job or a namespace, the archived outcomes are erased too. Only an admin
 can do this, and it cannot be undone. Without --yes, the command only shows what it would erase.
 
+Related runs are erased too, because they can have received the parameters: those that an erased
+run has called or notified, and those that "rota retry --latest" has started for it.
+
 No server shows the runs afterwards, and each server removes them from its archive within minutes.
 The audit log and the counts of "rota account" remain. Output files remain on the nodes until
 they expire, but rota no longer shows them. Backups are not changed.`,
@@ -66,10 +69,26 @@ func erasedLines(e *api.Erased) []string {
 	case e.Job == "":
 		what = fmt.Sprintf("%s in namespace %s", render.Count(e.Runs, "run"), e.Namespace)
 	}
+	verb, end := "Erased ", "."
 	if e.DryRun {
-		return []string{"This would erase " + what + ". Nothing was changed; to erase, add --yes."}
+		verb = "This would erase "
 	}
-	lines := []string{"Erased " + what + "."}
+	if e.RelatedRuns > 0 {
+		end = ", and " + render.Count(e.RelatedRuns, "related run") + ":"
+	}
+	lines := []string{verb + what + end}
+	for _, run := range e.Related {
+		lines = append(lines, fmt.Sprintf("  run %s of job %s", run.ID, model.JobKey{Namespace: e.Namespace, Name: run.Job}))
+	}
+	if more := e.RelatedRuns - len(e.Related); more > 0 {
+		lines = append(lines, fmt.Sprintf("  and %d more", more))
+	}
+	if e.GapUntil != 0 {
+		lines = append(lines, "The leader's archive is incomplete before "+e.GapUntil.Seconds()+", so related runs from that time may be missing.")
+	}
+	if e.DryRun {
+		return append(lines, "Nothing was changed; to erase, add --yes.")
+	}
 	if e.Kept > 0 {
 		lines = append(lines, "Active runs, and the runs that they have called, were not erased: repeat the command after they have ended.")
 	}
