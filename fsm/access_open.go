@@ -1,11 +1,13 @@
 package fsm
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -24,6 +26,34 @@ func (v *View) open(sealed []byte) (*sealedValues, error) {
 	}
 	values := new(sealedValues)
 	return values, model.Unmarshal(encoded, values)
+}
+
+// cachingSealer keeps a few opened lists of items. Each shard of a task needs the same list, so opening it every time would
+// take quadratic time.
+type cachingSealer struct {
+	Sealer
+	lists [8]atomic.Pointer[openedList]
+}
+
+type openedList struct {
+	sealed []byte
+	values *sealedValues
+}
+
+// openList is like open, but its result is shared and must not be changed.
+func (v *View) openList(sealed []byte) (*sealedValues, error) {
+	if v.sealer == nil || len(sealed) == 0 {
+		return v.open(sealed)
+	}
+	slot := &v.sealer.lists[int(sealed[len(sealed)-1])%len(v.sealer.lists)]
+	if list := slot.Load(); list != nil && bytes.Equal(list.sealed, sealed) {
+		return list.values, nil
+	}
+	values, err := v.open(sealed)
+	if err == nil {
+		slot.Store(&openedList{sealed, values})
+	}
+	return values, err
 }
 
 // OpenRun returns a copy of a run whose ExactParams include the sealed values, or the run itself if it has none.
@@ -77,7 +107,7 @@ func (v *View) OpenSlice(s *model.Shard) (slice model.Slice, secrets []string, e
 	source := v.listSource(s.RunID, t)
 	list := &sealedValues{Items: source.Items}
 	if m := source.Masked; m != nil && m.SealedItems != nil {
-		list, err = v.open(m.SealedItems)
+		list, err = v.openList(m.SealedItems)
 		if err != nil {
 			return model.Slice{}, nil, fmt.Errorf("the items that task %s has printed cannot be decrypted: %w", source.Name, err)
 		}

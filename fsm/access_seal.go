@@ -21,8 +21,13 @@ type Sealer interface {
 	Derive(keys []model.ValueKey, purpose string) []byte
 }
 
-// SetSealer lets the views of Read and Watch seal and open values. It must be called before the store is used.
-func (s *Store) SetSealer(sealer Sealer) { s.sealer = sealer }
+// SetSealer lets the views of Read and Watch seal and open values. It must be called before the store is used. A
+// node without a key passes nil.
+func (s *Store) SetSealer(sealer Sealer) {
+	if sealer != nil {
+		s.sealer = &cachingSealer{Sealer: sealer}
+	}
+}
 
 // sealedValues is the content of a sealed value. Only one of Output, Items and Params is set.
 type sealedValues struct {

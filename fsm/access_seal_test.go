@@ -168,3 +168,23 @@ func TestValueKeysAreNeverReplacedBlindly(t *testing.T) {
 		t.Errorf("after a restore the keys are %+v, and the cluster's own must come last", keys)
 	}
 }
+
+func TestASealedListIsOpenedOnceForAllShards(t *testing.T) {
+	each := process("each", "list")
+	each.Shards = &model.Shards{ItemsFrom: "list"}
+	l, sealer := pipelineLab(t, spec("j", 0, process("list"), each)), new(toySealer)
+	l.store.SetSealer(sealer)
+	items := []string{"first", "second"}
+	report := sensitiveReport(l.armed("r", "list", "n1").Ref(), "", l.now)
+	report.Items, report.Listed = items, true
+	report.Masked = &model.MaskedOutput{Items: []string{mask.Marker, mask.Marker}, ItemSecrets: items}
+	l.took(l.view().SealReport(&report))
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{report}}))
+	for i := range items {
+		slice, secrets, err := l.view().OpenSlice(l.view().Shard("r", "each", i))
+		if want := items[i : i+1]; err != nil || !slices.Equal(slice.Items, want) || !slices.Equal(secrets, want) {
+			t.Errorf("shard %d has %q with the secrets %q, %v", i, slice.Items, secrets, err)
+		}
+		sealer.lostKey = true // opening the list again would fail
+	}
+}

@@ -37,8 +37,8 @@ type Store struct {
 	stall atomic.Pointer[func()]
 	// archiver receives the rows that Apply moves to the archive. It may be nil.
 	archiver Archiver
-	// sealer is the value that SetSealer has set, or nil.
-	sealer Sealer
+	// sealer is nil unless SetSealer has set one.
+	sealer *cachingSealer
 }
 
 // state holds the database and the data derived from it. Apply changes a state in place, whereas restoring a snapshot

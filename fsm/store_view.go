@@ -30,7 +30,7 @@ type View struct {
 	// hidesAdminText is set by WithoutAdminText, which also sets whole.
 	hidesAdminText bool
 	// sealer is set in the views of readers, and never in those of Apply, which must not depend on a key.
-	sealer Sealer
+	sealer *cachingSealer
 }
 
 // Catalog returns the indexes across jobs of a view from Read or Watch. What is read there is not watched.
