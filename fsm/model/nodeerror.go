@@ -1,6 +1,9 @@
 package model
 
-import "fmt"
+import (
+	"fmt"
+	"time"
+)
 
 // Kinds of lasting errors that a node reports.
 const (
@@ -22,16 +25,20 @@ const (
 	NodeErrorSetting = "setting"
 	// NodeErrorKeyFile means that the node's key file lacks a key that the cluster's secrets or tokens need.
 	NodeErrorKeyFile = "key_file"
-	// NodeErrorStorage means that the node cannot store the files of attempts.
+	// NodeErrorStorage means that the node cannot store the files of attempts, or has lost them.
 	NodeErrorStorage = "storage"
 	// NodeErrorFence means that the leader cannot fence a lost node.
 	NodeErrorFence = "fence"
 	// NodeErrorGossip means that a server's gossip does not reach other servers, although they are running.
 	NodeErrorGossip = "gossip"
 	// NodeErrorArchiveGap means that a server lacks archived records, and is trying to fetch them. Unlike the other
-	// kinds, it is only a warning.
+	// kinds, it is only a warning, except during the first [LossReportedFor] of a gap that every server has.
 	NodeErrorArchiveGap = "archive_gap"
 )
+
+// LossReportedFor is how long a loss of output or of archived records degrades the cluster's health. It may be impossible
+// to undo, and must not hide later problems.
+const LossReportedFor = 24 * time.Hour
 
 // NodeErrorKinds returns the kinds of lasting errors, except for [ProblemUpgrade], which other problems have too.
 func NodeErrorKinds() []string {
