@@ -132,7 +132,7 @@ func acceptOffer(c *change, s *model.Shard, at model.Time) {
 	countUnreplaced(c, s, &AttemptReport{
 		AttemptRef: model.AttemptRef{RunID: s.RunID, Task: s.Task, Shard: s.Index, Attempt: a.Number}, Kind: ReportEnded,
 		StartedAt: a.Late.StartedAt, EndedAt: a.Late.EndedAt, ExitResult: a.Late.ExitResult, Error: a.Late.Error, Tail: a.Tail, Truncated: a.Truncated,
-		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked, ErrorLine: a.ErrorLine,
+		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked, ErrorLine: a.ErrorLine, OutputBytes: a.OutputBytes,
 	}, at)
 }
 

@@ -73,6 +73,8 @@ type AttemptReport struct {
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 	// ErrorLine is the last line of error output of an attempt that did not succeed. It requires FeatureErrorLines.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
+	// OutputBytes is the size of the attempt's whole output. It requires FeatureOutputSizes.
+	OutputBytes int64 `codec:"ob,omitempty" json:"output_bytes,omitempty"`
 }
 
 // ReportAttempts records reports from one incarnation of one node. The result is a []error with one element for each
@@ -406,5 +408,8 @@ func keepTail(c *change, a *model.Attempt, r *AttemptReport) {
 	a.Tail, a.Truncated = tail(r.Tail), r.Truncated
 	if c.supports(model.FeatureErrorLines) {
 		a.ErrorLine = model.ActivityText(r.ErrorLine)
+	}
+	if c.supports(model.FeatureOutputSizes) {
+		a.OutputBytes = r.OutputBytes
 	}
 }

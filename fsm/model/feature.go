@@ -421,4 +421,6 @@ const (
 	FeatureTextFreeDecisions Feature = 11
 	// FeatureRelatedErasures lets an erasure include the runs that have received parameters from the erased ones.
 	FeatureRelatedErasures Feature = 11
+	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
+	FeatureOutputSizes Feature = 11
 )

@@ -358,7 +358,7 @@ func (e *Engine) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptRep
 	}
 	rep := &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: r.ExitResult,
-		EndedAt: e.clusterTime(r.EndedMono), Error: r.Error, Tail: tail, Truncated: r.Truncated,
+		EndedAt: e.clusterTime(r.EndedMono), Error: r.Error, Tail: tail, Truncated: r.Truncated, OutputBytes: r.OutputBytes,
 	}
 	// From the end, so that no sample of the clock in between makes it negative.
 	rep.StartedAt = rep.EndedAt

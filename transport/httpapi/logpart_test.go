@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
@@ -56,5 +57,20 @@ func TestLogPartOfTheTail(t *testing.T) {
 	}
 	for query, want := range map[string]string{"offset=1": "one stream", "limit=1&follow": "follow", "limit=9999999": "1048576", "format=xml": "lines"} {
 		wantError(t, w.call("GET", path+query, nil), 400, api.CodeBadRequest, want)
+	}
+}
+
+func TestTruncatedFilesAreNotServed(t *testing.T) {
+	const stream = "four" // partLogs has it as both streams
+	for printed, source := range map[int64]string{0: logs.LogSourceNode, 8: logs.LogSourceNode, 9: logs.LogSourceTail} {
+		w, run := withRun(t, 1)
+		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+		w.api.cfg.Logs = &partLogs{fakeLogs{text: stream}}
+		w.api.rewire()
+		w.report(run, fsm.AttemptReport{
+			Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, Tail: []byte(stream), OutputBytes: printed,
+			ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
+		})
+		wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), source, stream)
 	}
 }

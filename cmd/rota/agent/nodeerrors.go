@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/outputmark"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/tokenuse"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -45,7 +46,11 @@ func (r *runner) errorChecks() []errorCheck {
 	const fixDirectory = "check the directory's permissions, and that its file system is mounted for writing"
 	output, workspaces := r.cfg.OutputDir(), r.cfg.Workspaces()
 	checkWorkspaces := func() error { return cmp.Or(writable(workspaces)(), r.executor.CheckWorkspaces()) }
+	checkLoss := func() error { return outputmark.Check(output, r.seams.Wall()) }
+	record := outputmark.RecordPath(output)
 	return append(checks,
+		errorCheck{model.NodeErrorStorage, record, machineCheckEvery, checkLoss, "the output of earlier runs is missing in " + output,
+			"mount a missing disk; otherwise only the copies on other servers remain. This error ends after a day, or when you delete " + record},
 		errorCheck{model.NodeErrorSetting, "job_user", userCheckEvery, r.cfg.CheckJobUser, "tasks that name no user cannot start", "create the user, or correct job_user and reload the agent"},
 		errorCheck{model.NodeErrorStorage, output, machineCheckEvery, writable(output), "the output of jobs cannot be stored in " + output, fixDirectory},
 		errorCheck{model.NodeErrorStorage, workspaces, machineCheckEvery, checkWorkspaces, "workspaces cannot be created in " + workspaces, fixDirectory},
