@@ -19,12 +19,12 @@ var ErrOtherRole = errors.New("the data directory belongs to a node with another
 
 // CheckRole returns an error that wraps ErrOtherRole if the directory was used in the other role.
 func CheckRole(dir string, worker bool) error {
-	name, problem := WorkerFile, "%s belongs to a worker: add --worker, or empty the directory to make this machine a server"
+	name, problem := WorkerFile, "%s belongs to a worker, because it contains %s: add --worker, or empty the directory to make this machine a server"
 	if worker {
-		name, problem = "raft", "%s belongs to a server: remove that node from the cluster and empty the directory to make this machine a worker"
+		name, problem = "raft", "%s belongs to a server, because it contains %s: remove that node from the cluster and empty the directory to make this machine a worker"
 	}
 	if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
-		return fmt.Errorf("%w: "+problem, ErrOtherRole, dir)
+		return fmt.Errorf("%w: "+problem, ErrOtherRole, dir, name)
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"
 	"github.com/rota-scheduler/rota/membership/worker/relay"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
@@ -53,7 +54,12 @@ func (h *Handler) checkRegistration(r *relay.Registration) *wire.Refusal {
 		if refusal := relay.CheckReturning(row, &r.Worker); refusal != nil {
 			return refusal
 		}
-		return checkWorkerName(v, r, "")
+		refusal := checkWorkerName(v, r, "")
+		if refusal != nil && row.Name != r.Worker.Name {
+			refusal.Reason = fmt.Sprintf("%s identifies this machine as worker %s. If it was copied from there, delete the file, "+
+				"so that this worker enrolls again with its token. Otherwise, %s", datadir.WorkerFile, row.Name, refusal.Reason)
+		}
+		return refusal
 	}
 	token := v.Token(r.TokenID)
 	if token != nil && !token.HasSecret(r.TokenSecret) {
