@@ -44,7 +44,7 @@ func TestWipedVoterIsNobody(t *testing.T) {
 				tt.damage(damaged, behind)
 				err := damaged.start()
 				if errors.Is(err, raftnode.ErrCorrupt) != tt.refused {
-					t.Errorf("starting the damaged server: %v; want a refusal: %t", err, tt.refused)
+					t.Fatalf("starting the damaged server: %v; want a refusal: %t", err, tt.refused)
 				}
 				if err != nil {
 					damaged.RemoveRaft() // as the error says
