@@ -157,14 +157,18 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 	if node == nil || node.Fault == nil {
 		return &shown
 	}
-	prefix := shown.Text + ": "
-	if !v.supports(model.FeatureTextFreeDecisions) {
+	var prefix string
+	switch {
+	case !v.supports(model.FeatureTextFreeDecisions):
 		// The leader's wording is kept if it quotes the current fault. It may have been cut, or be about an earlier one.
+		prefix = shown.Text + ": "
 		if wording, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason); quotes {
 			prefix = wording
 		}
-	} else if node.Status == model.NodeFaulty {
+	case node.Status == model.NodeFaulty:
 		prefix = "node " + node.Name + " is faulty: "
+	default:
+		prefix = shown.Text + ", which now gets only work that no other node can run: "
 	}
 	shown.Text = prefix + node.Fault.ReasonFor(model.Scope{namespace})
 	return &shown

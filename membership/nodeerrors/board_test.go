@@ -17,7 +17,7 @@ func TestErrorKeepsItsStartUntilItIsCleared(t *testing.T) {
 	b.Update(e, errors.New("first"))
 	now++
 	b.Update(e, errors.New("second"))
-	if got := b.Current(5); len(got) != 1 || got[0].Since != 105 || got[0].Text != "refused: second" {
+	if got := b.Current(5); len(got) != 1 || got[0].Since != 105 || got[0].Message() != "refused: second" {
 		t.Errorf("errors: %+v", got)
 	}
 	b.Update(e, nil)

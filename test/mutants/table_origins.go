@@ -34,7 +34,7 @@ var originMutants = []mutant{
 	},
 	{
 		name: "cancelled-time-forgotten", promise: "P15", breaks: "nothing names or repeats the time of a cancelled run",
-		edits: []edit{{"fsm/alert_missed.go", "&& strings.HasPrefix(", "&& !strings.HasPrefix("}},
+		edits: []edit{{"fsm/alert_missed.go", "&& row.Failure.IsCancelledOnRequest(", "&& !row.Failure.IsCancelledOnRequest("}},
 		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{
