@@ -53,7 +53,7 @@ func OpenOffline(dir string, owner Owner, logger *slog.Logger, library hclog.Log
 
 // openOrCreateOffline is like OpenOffline, but creates the state if there is none.
 func openOrCreateOffline(dir string, owner Owner, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
-	closeStores, stores, err := openStores(dir, &Config{Joined: owner.Joined, Library: library})
+	closeStores, stores, err := openStores(dir, &Config{ID: owner.ID, Joined: owner.Joined, Library: library})
 	if err != nil {
 		return nil, err
 	}

@@ -147,6 +147,23 @@ func TestLostSnapshotIsRefused(t *testing.T) {
 	}
 }
 
+func TestSnapshotOfAnotherNodeIsRefused(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, foreign := withoutLog(t)
+		m := newMember(t, &pipeNetwork{}, "other")
+		m.start(t)
+		must(t, os.Rename(foreign, filepath.Join(m.dir, snapshotDir, filepath.Base(foreign))))
+		select {
+		case err := <-m.fatal:
+			wantCorrupt(t, err, "is from node node-0")
+		case <-time.After(snapshotCheckEvery + time.Second):
+			t.Error("the node keeps running")
+		}
+		m.stop(t)
+		wantCorrupt(t, tryOpen(t, m), "is from node node-0")
+	})
+}
+
 func TestCompleteLogNeedsNoSnapshot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := startCluster(t, 1, nil)

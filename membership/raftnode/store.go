@@ -54,7 +54,7 @@ func openStores(dir string, cfg *Config) (func() error, *Stores, error) {
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("raft snapshots in %s: %w", dir, err), closeAll())
 	}
-	return closeAll, &Stores{Log: bolt, Stable: bolt, Snapshots: snaps}, nil
+	return closeAll, &Stores{Log: bolt, Stable: bolt, Snapshots: ownedSnapshots{snaps, filepath.Join(dir, snapshotDir), cfg.ID}}, nil
 }
 
 // lockDir keeps a second agent out before anything is read. The kernel drops

@@ -91,10 +91,15 @@ func (n *Node) watchLog(ctx context.Context) {
 }
 
 // keepSnapshot replaces a snapshot that has been deleted or truncated, which is possible as long as the state is in
-// memory. It returns when ctx ends.
+// memory. It stops the node if it finds a snapshot of another node, and returns when ctx ends.
 func (n *Node) keepSnapshot(ctx context.Context, dir string) {
 	for tick.Wait(ctx, snapshotCheckEvery) {
-		if !n.snapshots.newestIsLost(dir) {
+		list, err := n.snapshots.List()
+		if errors.Is(err, errForeignSnapshot) {
+			n.guard.fail(corruptError(dir, err))
+			return
+		}
+		if !n.snapshots.newestIsLost(dir, list) {
 			continue
 		}
 		n.logger.Warn("the newest Raft snapshot has been deleted or damaged; taking a new one", "dir", filepath.Join(dir, snapshotDir))
@@ -105,13 +110,12 @@ func (n *Node) keepSnapshot(ctx context.Context, dir string) {
 }
 
 // newestIsLost reports whether the files of the newest snapshot are missing or have the wrong size.
-func (s *guardedSnapshots) newestIsLost(dir string) bool {
+func (s *guardedSnapshots) newestIsLost(dir string, list []*raft.SnapshotMeta) bool {
 	index, _ := s.stable.snapshotIndex() // the next start reports a damaged record
 	if index == 0 {
 		return false
 	}
-	list, err := s.List()
-	if err != nil || len(list) == 0 || list[0].Index < index {
+	if len(list) == 0 || list[0].Index < index {
 		return true
 	}
 	state, err := os.Stat(filepath.Join(dir, snapshotDir, list[0].ID, snapshotState))
