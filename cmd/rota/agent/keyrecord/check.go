@@ -38,7 +38,8 @@ func (r *Record) CheckStart(dataDir string, file *clusterkey.Ring) error {
 	others, known := roster.Read(dataDir)
 	if ids := r.dropped(file); ids != "" && known && len(others) == 0 {
 		return fmt.Errorf(`%w: put the line of key %s back into the file, and start the agent again; %s. `+
-			`If that key is lost, run "truncate -s 0 %s" to start without secrets, tokens and workers`,
+			`If that key is lost, or if you never had it and the record is damaged, run "truncate -s 0 %s". `+
+			`Secrets, tokens and workers that need a missing key then stop working`,
 			ErrDropped, ids, seeSteps, filepath.Join(dataDir, datadir.SecuredFile))
 	}
 	return nil
