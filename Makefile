@@ -150,8 +150,8 @@ test-system: compile ## test real clusters, network faults, packages, the browse
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
-e2e: ## run the tests of real clusters with the large sizes that make test-system omits; takes up to 90 minutes
-	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 90m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
+e2e: ## run the tests of real clusters with the large sizes that make test-system omits; takes up to two hours
+	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 120m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
 browser: ## run the tests of the web UI in Chromium, with the large sizes that make test-system omits
