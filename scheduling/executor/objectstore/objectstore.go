@@ -7,15 +7,19 @@ package objectstore
 import (
 	"cmp"
 	"context"
+	"crypto/md5" //nolint:gosec // S3 defines this checksum
 	"crypto/rand"
+	"encoding/base64"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
 	"io/fs"
 	"net"
 	"net/http"
 	"net/url"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -132,7 +136,11 @@ func (s *Store) Check(ctx context.Context) error {
 		return err
 	}
 	const content = "rota has written this object to check the store. You can delete it.\n"
-	if err := s.Put(ctx, s.checkKey, strings.NewReader(content), int64(len(content))); err != nil {
+	err := s.Put(ctx, s.checkKey, func(w io.Writer) error {
+		_, err := io.WriteString(w, content)
+		return err
+	})
+	if err != nil {
 		return err
 	}
 	// A store that refuses deletions can still take output. That error is reported when output expires.
@@ -162,12 +170,34 @@ func (s *Store) checkListing(ctx context.Context) error {
 	return s.explain("listing", ctx.Err())
 }
 
-// Put stores an object of the given size, which is at most 5 GiB.
-func (s *Store) Put(ctx context.Context, key string, content io.Reader, size int64) error {
-	// Over plain HTTP the library would sign the content in chunks, which Alibaba OSS and other stores reject.
-	options := minio.PutObjectOptions{ContentType: "application/x-tar", DisableMultipart: true, DisableContentSha256: true}
-	_, err := s.client.PutObject(ctx, s.bucket, s.prefix+key, content, size, options)
+// Put stores the object that write produces, which is at most 5 GiB. It calls write twice: first for the size and the
+// checksum, which the store verifies and which a bucket with Object Lock requires.
+func (s *Store) Put(ctx context.Context, key string, write func(io.Writer) error) error {
+	sum := &countingHash{Hash: md5.New()} //nolint:gosec // S3 defines this checksum
+	if err := write(sum); err != nil {
+		return err
+	}
+	content, w := io.Pipe()
+	var writing sync.WaitGroup
+	defer writing.Wait()
+	defer content.Close()
+	writing.Go(func() { w.CloseWithError(write(w)) })
+	// Over plain HTTP the library would sign the content in chunks, which Alibaba OSS and other stores reject. Its own option
+	// for the checksum would read the whole object into memory.
+	options := minio.PutObjectOptions{ContentType: "application/x-tar", DisableContentSha256: true}
+	_, err := minio.Core{Client: s.client}.PutObject(ctx, s.bucket, s.prefix+key, content, sum.size, base64.StdEncoding.EncodeToString(sum.Sum(nil)), "", options)
 	return s.explain("writing to", err)
+}
+
+// countingHash also counts the bytes that it hashes.
+type countingHash struct {
+	hash.Hash
+	size int64
+}
+
+func (h *countingHash) Write(p []byte) (int, error) {
+	h.size += int64(len(p))
+	return h.Hash.Write(p)
 }
 
 // Get returns an object and its size. The error wraps fs.ErrNotExist if there is no such object.

@@ -3,6 +3,8 @@ package objectstore
 import (
 	"bytes"
 	"context"
+	"crypto/md5"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"net"
@@ -14,7 +16,7 @@ import (
 	"time"
 )
 
-// fakeBucket holds one object, and rejects chunked signing.
+// fakeBucket holds one object, and rejects chunked signing and uploads without a correct checksum.
 type fakeBucket struct {
 	// refusals has an error code for each method that fails.
 	refusals map[string]string
@@ -35,6 +37,9 @@ func (b *fakeBucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodPut:
 		b.written = r.Host + r.URL.Path
 		b.object, _ = io.ReadAll(r.Body)
+		if sum := md5.Sum(b.object); r.Header.Get("Content-MD5") != base64.StdEncoding.EncodeToString(sum[:]) {
+			http.Error(w, "<Error><Code>BadDigest</Code></Error>", http.StatusBadRequest)
+		}
 	case r.Method == http.MethodDelete:
 		b.object = nil
 		w.WriteHeader(http.StatusNoContent)

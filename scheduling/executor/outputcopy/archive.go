@@ -2,7 +2,6 @@ package outputcopy
 
 import (
 	"archive/tar"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -52,19 +51,6 @@ func parseObjectKey(key string) (Name, bool) {
 
 func header(f proc.OutputFile) *tar.Header {
 	return &tar.Header{Name: f.Name, Size: f.Size, Mode: 0o640, ModTime: f.Modified, Format: tar.FormatPAX}
-}
-
-// archiveSize returns how many bytes writeArchive writes.
-func archiveSize(c *storedCopy) (int64, error) {
-	size := int64(2 * tarBlock) // the end of the archive
-	for _, f := range c.files {
-		var headers bytes.Buffer
-		if err := tar.NewWriter(&headers).WriteHeader(header(f)); err != nil {
-			return 0, err
-		}
-		size += int64(headers.Len()) + (f.Size+tarBlock-1)/tarBlock*tarBlock
-	}
-	return size, nil
 }
 
 func writeArchive(w io.Writer, c *storedCopy) error {

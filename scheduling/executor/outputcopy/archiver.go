@@ -36,7 +36,8 @@ const (
 type ObjectStore interface {
 	// Check returns an error if the store cannot be used.
 	Check(ctx context.Context) error
-	Put(ctx context.Context, key string, content io.Reader, size int64) error
+	// Put stores what write produces, and has the store verify it. It may call write several times.
+	Put(ctx context.Context, key string, write func(io.Writer) error) error
 	// Get returns an object and its size. The error wraps fs.ErrNotExist if there is no such object.
 	Get(ctx context.Context, key string) (io.ReadCloser, int64, error)
 	// Delete removes the objects for which expired returns true.
@@ -203,18 +204,9 @@ func (a *Archiver) archive(ctx context.Context, name Name) (uploaded bool, err e
 }
 
 func (a *Archiver) upload(ctx context.Context, c *storedCopy) error {
-	size, err := archiveSize(c)
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout(size))
+	ctx, cancel := context.WithTimeout(ctx, transferTimeout(c.size()))
 	defer cancel()
-	r, w := io.Pipe()
-	var writing sync.WaitGroup
-	defer writing.Wait()
-	defer r.Close()
-	writing.Go(func() { w.CloseWithError(writeArchive(w, c)) })
-	return a.cfg.Store.Put(ctx, objectKey(c.name, c.state()), r, size)
+	return a.cfg.Store.Put(ctx, objectKey(c.name, c.state()), func(w io.Writer) error { return writeArchive(w, c) })
 }
 
 func transferTimeout(bytes int64) time.Duration {

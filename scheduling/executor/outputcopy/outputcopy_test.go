@@ -459,14 +459,14 @@ type memoryStore struct {
 
 func (s *memoryStore) Check(context.Context) error { return nil }
 
-func (s *memoryStore) Put(_ context.Context, key string, content io.Reader, size int64) error {
+func (s *memoryStore) Put(_ context.Context, key string, write func(io.Writer) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	data, err := io.ReadAll(content)
-	if err != nil || int64(len(data)) != size || strings.Contains(key, s.refuse) {
-		return errors.Join(err, fmt.Errorf("refused %d of %d bytes", len(data), size))
+	var data bytes.Buffer
+	if err := write(&data); err != nil || strings.Contains(key, s.refuse) {
+		return errors.Join(err, errors.New("refused"))
 	}
-	s.objects[key] = data
+	s.objects[key] = data.Bytes()
 	return nil
 }
 
