@@ -98,6 +98,8 @@ type Seams struct {
 	Hardware string
 	// NoDiskWatch keeps a simulated worker from measuring the disk.
 	NoDiskWatch bool
+	// NoteBulkWork is called for each step of work that streams much data. It may be nil.
+	NoteBulkWork func()
 	// ArchiveRoom replaces the check that the disk has room for the archive.
 	ArchiveRoom func() error
 	// Load replaces measuring the load of the machine.

@@ -29,7 +29,8 @@ const orderTimeout = 250 * time.Millisecond
 
 // runSupervised is the agent proper, the supervisor's child.
 func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, stderr *logging.Writer) error {
-	defer gctuner.Start()()
+	noteBulkWork, stopTuning := gctuner.Start()
+	defer stopTuning()
 	signal.Ignore(syscall.SIGHUP) // it is for the supervisor
 	logger, err := cfg.Logger(stderr)
 	if err != nil {
@@ -56,7 +57,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	version.SupervisorProtocol = client.Host().Version
 	seams := Seams{
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr, ReloadError: client.ReloadError,
-		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
+		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman, NoteBulkWork: noteBulkWork,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
 			return client, nil

@@ -39,6 +39,11 @@ const (
 	// exceeds the state by more than busyHeap.
 	requestHeap = 240 << 20
 
+	// Work that streams gigabytes, such as a backup, allocates quickly but is not urgent. It would take all the room, so
+	// until bulkFor after its latest step, only bulkGarbage counts as allocated.
+	bulkFor     = 2 * time.Second
+	bulkGarbage = 1 << 20
+
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
 
@@ -63,13 +68,14 @@ type garbage struct {
 	last      time.Time
 	allocated uint64
 	state     uint64
+	bulkAt    time.Time
 }
 
-// Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start does
-// nothing. If GOMEMLIMIT is set, the memory limit never exceeds it.
-func Start() (release func()) {
+// Start begins tuning. It returns a function to call for each step of bulk work, and one that must be called when the agent
+// ends. If GOGC is set, Start does nothing. If GOMEMLIMIT is set, the memory limit never exceeds it.
+func Start() (noteBulkWork, release func()) {
 	if os.Getenv("GOGC") != "" {
-		return func() {}
+		return func() {}, func() {}
 	}
 	debug.SetGCPercent(gcPercent)
 	h := readHeap()
@@ -79,7 +85,7 @@ func Start() (release func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var trimming sync.WaitGroup
 	trimming.Go(func() { trimAtRest(ctx, readHeap, debug.FreeOSMemory) })
-	return func() {
+	return g.noteBulkWork, func() {
 		g.stop()
 		cancel()
 		trimming.Wait()
@@ -100,6 +106,12 @@ func (g *garbage) stop() {
 	debug.SetMemoryLimit(g.maxLimit)
 }
 
+func (g *garbage) noteBulkWork() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.bulkAt = time.Now()
+}
+
 func (g *garbage) collected() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -108,7 +120,11 @@ func (g *garbage) collected() {
 	}
 	now, h := time.Now(), readHeap()
 	g.state = stateOf(h.live, g.state, now.Sub(g.last))
-	debug.SetGCPercent(percent(h.live, g.state, h.allocated-g.allocated, now.Sub(g.last)))
+	allocated := h.allocated - g.allocated
+	if now.Sub(g.bulkAt) < bulkFor {
+		allocated = min(allocated, bulkGarbage)
+	}
+	debug.SetGCPercent(percent(h.live, g.state, allocated, now.Sub(g.last)))
 	g.setLimit(h) // Lifting the limit first would leave the old percentage unbounded.
 	g.last, g.allocated = now, h.allocated
 	g.await()

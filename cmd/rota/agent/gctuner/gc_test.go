@@ -81,7 +81,8 @@ func TestMemoryLimit(t *testing.T) {
 func TestOutdatedPercentIsBounded(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	defer Start()()
+	_, release := Start()
+	defer release()
 	live := make([]byte, 64<<20)
 	runtime.GC()
 	goal := []metrics.Sample{{Name: "/gc/heap/goal:bytes"}}
@@ -97,7 +98,8 @@ func TestLimitIsLiftedWhileMuchIsLive(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
-	defer Start()()
+	_, release := Start()
+	defer release()
 	collectUntil := func(lifted bool) {
 		t.Helper()
 		for deadline := time.Now().Add(30 * time.Second); (debug.SetMemoryLimit(-1) == math.MaxInt64) != lifted; runtime.GC() {
@@ -118,7 +120,7 @@ func TestLimitOfTheUserIsKept(t *testing.T) {
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
 	for _, limit := range []int64{100 << 20, 100 << 30} {
 		debug.SetMemoryLimit(limit)
-		release := Start()
+		_, release := Start()
 		during := debug.SetMemoryLimit(-1)
 		release()
 		if after := debug.SetMemoryLimit(-1); during > limit || after != limit {
@@ -131,7 +133,7 @@ func TestLimitOfTheUserIsKept(t *testing.T) {
 func TestGarbageIsTended(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	release := Start()
+	_, release := Start()
 	noticed := func() bool { // by the percentage, which only a collection puts back
 		debug.SetGCPercent(99)
 		deadline := time.Now().Add(5 * time.Second)
