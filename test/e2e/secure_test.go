@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -69,6 +71,22 @@ func TestSecureARunningCluster(t *testing.T) {
 	for _, n := range c.Nodes {
 		if strings.Contains(n.Log(), "no longer leading") && strings.Count(n.Log(), "leading") > 20 {
 			t.Errorf("the leadership went round and round")
+		}
+	}
+}
+
+func TestAnAgentRefusesUnsafeDefaults(t *testing.T) {
+	t.Parallel()
+	cases := map[string][]string{"--key-file none": {"--bind", "192.0.2.11"}}
+	if os.Geteuid() == 0 {
+		cases["--job-user rota"] = []string{"--key-file", cluster.NewKeyFile(t)}
+		cases["job_user is not set"] = []string{"--worker", "--join", "127.0.0.1:1"}
+	}
+	for want, args := range cases {
+		dir := t.TempDir()
+		r := cluster.StartProgram(t, nil, append([]string{"agent", "--data-dir", dir}, args...)...).Wait()
+		if _, err := os.Stat(filepath.Join(dir, "node-id")); r.Code != 2 || !strings.Contains(r.Stderr, want) || err == nil {
+			t.Errorf("%s: %+v", args, r)
 		}
 	}
 }

@@ -78,3 +78,36 @@ func TestRollingUpgrade(t *testing.T) {
 	s.waitWorking(t, servers...)
 	s.judge(t)
 }
+
+// TestUpgradeIsRefusedWithUnsafeSettings upgrades the previous release with each setting that it has accepted and that is
+// now refused: first with the package, and then by replacing the program. A job must keep running through each refusal.
+func TestUpgradeIsRefusedWithUnsafeSettings(t *testing.T) {
+	long(t)
+	old, current := releasedPackage(t, cluster.LatestRelease), currentPackage(t)
+	onEach(t, []guest.Image{guest.Debian13}, func(t *testing.T, g *guest.Guest) {
+		g.Copy(t, current, "current.deb")
+		g.Copy(t, jobsFile, "jobs.hcl")
+		g.Run(t, `sed -n '/^job "long"/,/^}/p' jobs.hcl >long.hcl; dpkg-deb --extract current.deb current`)
+		for _, c := range []struct{ flags, omitted, reason, fix string }{
+			{"--open", "key_file", "there is no key file", `key_file = "none"`},
+			{"", "job_user", "job_user is not set", `job_user = "root"`},
+		} {
+			install(t, g, old)
+			g.Run(t, fmt.Sprintf("rota init %s --machines %s; sed -i '/^%s/d' /etc/rota/agent.hcl; systemctl start rota", c.flags, addresses([]*guest.Guest{g}), c.omitted))
+			waitFor(t, g, "rota apply long.hcl")
+			g.Run(t, "rota run long")
+			job := waitFor(t, g, findLongJob)
+			wantText(t, "the output of dpkg", g.Run(t, "if dpkg -i current.deb 2>&1; then exit 1; fi"), c.reason, c.fix)
+
+			waitFor(t, g, "systemctl is-active rota")
+			g.Run(t, "mv /usr/bin/rota /usr/bin/rota.old; cp current/usr/bin/rota /usr/bin/rota; systemctl reload rota || true")
+			waitFor(t, g, "journalctl --unit rota | grep '"+c.reason+"'")
+			g.Run(t, "mv /usr/bin/rota.old /usr/bin/rota; rota version --agent | grep v0.9.0")
+
+			g.Run(t, "echo '"+c.fix+"' >>/etc/rota/agent.hcl")
+			wantText(t, "the output of dpkg", g.Run(t, "dpkg -i current.deb"), "jobs go on")
+			g.Run(t, "test $("+findLongJob+") = "+job)
+			g.Run(t, "systemctl stop rota; dpkg --purge rota; rm -rf /etc/rota /var/lib/rota")
+		}
+	})
+}

@@ -30,18 +30,23 @@ disk. Jobs keep running in both cases.
 A worker (--worker) only runs jobs. It has no copy of the cluster's state and no key file, and
 it listens on no port. It enrolls once, with a token from "rota token create --role worker".
 
+An agent that runs as root needs --job-user if it has a key or is a worker. An agent without a
+key listens only on a loopback address, unless you pass --key-file none. "rota init" writes a
+configuration file with these settings.
+
 The exit code is 0 after a signal, 1 if the first start failed or the shutdown was not clean, 2
 if the settings are invalid, and 3 if the data directory cannot be used or the cluster refuses
 the worker. A service manager should not restart the agent after exit code 2 or 3.`,
-		Example: `  # Form a cluster of three machines. Run this on each machine, with its own --bind address.
-  rota agent --data-dir /var/lib/rota --bind 192.0.2.11 \
+		Example: `  # Form a cluster of three machines. Create its key with "rota keygen", and copy that to each
+  # machine. Then run this on each, with its own --bind address.
+  rota agent --data-dir /var/lib/rota --job-user rota --bind 192.0.2.11 \
     --bootstrap-expect 3 --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13
 
   # Add a node to an existing cluster: omit --bootstrap-expect.
-  rota agent --data-dir /var/lib/rota --bind 192.0.2.14 --join 192.0.2.11
+  rota agent --data-dir /var/lib/rota --job-user rota --bind 192.0.2.14 --join 192.0.2.11
 
   # Start a worker.
-  rota agent --worker --data-dir /var/lib/rota --token-file /etc/rota/token \
+  rota agent --worker --data-dir /var/lib/rota --job-user rota --token-file /etc/rota/token \
     --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {

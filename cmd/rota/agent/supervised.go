@@ -87,6 +87,9 @@ func loadMachine(cfg *config.Config, seams *Seams) (err error) {
 			return err
 		}
 	}
+	if err := cfg.CheckAccess(seams.Keys != nil, os.Geteuid() == 0); err != nil {
+		return err
+	}
 	if !cfg.Dev {
 		if err := cfg.SyncFiles(); err != nil {
 			seams.Logger.Warn("cannot flush the configuration and key files to disk, so a power failure may lose recent changes to them; run sync", "error", err)

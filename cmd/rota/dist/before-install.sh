@@ -12,7 +12,6 @@ min_version=0.5.0
 min_format=10
 # build.sh fills this in.
 version=@VERSION@
-settings=/etc/rota/agent.hcl
 
 # Runs a program of rota, ignoring root's context and environment, and prints its JSON output.
 query() { env -u ROTA_ADDR -u ROTA_TOKEN timeout 10 "$@" -o json 2>/dev/null; }
@@ -27,6 +26,39 @@ number() { # FIELD PROGRAM ARGUMENT...
 # Prints the newest log format of a program, or nothing if the program does not run. Version 0.1.0 prints no format.
 format_of() { # PROGRAM
   if "$1" version >/dev/null 2>&1; then number log_format "$1" version | grep . || echo 2; fi
+}
+
+# Prints the value of a flag of the running service.
+flag() { # NAME
+  tr '\0' '\n' <"/proc/$supervisor/cmdline" | sed -n -e "s/^--$1=//p" -e "/^--$1\$/{n;p;}" | tail -n 1
+}
+
+# Prints the value of a setting that is a string, from a flag or from the configuration file.
+setting() { # NAME
+  flag "$(echo "$1" | tr _ -)" | grep . || sed -n "s/^[^#/a-z]*$1[[:space:]]*=[[:space:]]*\"\{0,1\}\([^\"[:space:]]*\).*/\1/p" "$settings" 2>/dev/null || true
+}
+
+is_worker() {
+  tr '\0' '\n' <"/proc/$supervisor/cmdline" | grep -Eqx -- '--worker(=true)?' || [ "$(setting worker)" = true ]
+}
+
+# Refuses the settings that Config.CheckAccess refuses.
+check_access() {
+  key_file=$(setting key_file | grep . || tr '\0' '\n' <"/proc/$supervisor/environ" | sed -n 's/^ROTA_KEY_FILE=//p')
+  if [ -z "$key_file" ] && [ -e /etc/rota/cluster.key ]; then key_file=/etc/rota/cluster.key; fi
+  if grep -Eq '^Uid:[[:space:]]+[0-9]+[[:space:]]+0[[:space:]]' "/proc/$supervisor/status" && [ -z "$(setting job_user)" ]; then
+    if is_worker || [ "${key_file:-none}" != none ]; then
+      refuse "job_user is not set, so tasks that name no user run as root, and can read this node's keys.
+rota: Add job_user = \"rota\" to $settings, or job_user = \"root\" to keep running them as root."
+    fi
+  fi
+  case $(setting bind) in
+  "" | 127.* | ::1 | ::ffff:127.*) ;;
+  *)
+    [ -n "$key_file" ] || is_worker || refuse "there is no key file, so anyone who can reach this node can run programs on it.
+rota: Secure the cluster as \"rota secure\" explains, or add key_file = \"none\" to $settings to keep it open."
+    ;;
+  esac
 }
 
 is_old() { [ "${1:-$min_format}" -lt "$min_format" ]; }
@@ -51,6 +83,12 @@ refuse_old() { # PROCESS FORMAT STEP
 rota: $3"
 }
 
+settings=$(flag config)
+case $settings in
+"") settings=/etc/rota/agent.hcl ;;
+[!/]*) settings=/proc/$supervisor/cwd/$settings ;;
+esac
+
 # The agent runs the program on disk, because each package reloads the service.
 program=$(tr '\0' '\n' <"/proc/$supervisor/cmdline" | head -n 1)
 supervisor_format=$(format_of "/proc/$supervisor/exe")
@@ -61,10 +99,10 @@ if is_old "$agent_format"; then
 fi
 
 # A newer agent raises an old format by itself. A worker has no API to ask.
-if [ "$agent_format" = "$min_format" ] && ! grep -Eqs '^[[:space:]]*worker[[:space:]]*=[[:space:]]*true' "$settings"; then
+if [ "$agent_format" = "$min_format" ] && ! is_worker; then
   format=$(number format "$program" --context none settings)
   if [ -z "$format" ]; then # The agent does not respond, so only its hold is known.
-    data_dir=$(sed -n 's/^[[:space:]]*data_dir[[:space:]]*=[[:space:]]*"\([^"]*\)".*/\1/p' "$settings" 2>/dev/null || true)
+    data_dir=$(setting data_dir)
     format=$(grep -Eos '[0-9]+' "${data_dir:-/var/lib/rota}/format-hold" || true)
   fi
   if is_old "$format"; then
@@ -82,3 +120,6 @@ if is_old "$supervisor_format"; then
   refuse_old supervisor "$supervisor_format" "Restart the service first, which stops the jobs on this node:
 rota:   rota node maintenance $(uname -n) --wait && systemctl restart rota && rota node ready $(uname -n)"
 fi
+
+# A newer agent has refused such settings when it started, and refuses them at a reload.
+if [ "$agent_format" = "$min_format" ]; then check_access; fi

@@ -24,6 +24,10 @@ func checkSettings(_ context.Context, m *machine) []Finding {
 		if _, err := m.cfg.OpenOutputStore(); err != nil && (m.root || !errors.Is(err, fs.ErrPermission)) {
 			return []Finding{fail("correct "+m.file+", or the credentials file", "%s", reason(err))}
 		}
+		agentUID, _ := m.agentAccount()
+		if err := m.cfg.CheckAccess(m.keys != nil, agentUID == "0"); err != nil && m.keysErr == nil && m.linkErr == nil {
+			return []Finding{fail("correct "+m.file, "%s", reason(err))}
+		}
 		return []Finding{ok("%s", m.file)}
 	case errors.Is(err, fs.ErrNotExist):
 		return []Finding{fail("rota init; if the agent's settings are in another file: rota doctor --config FILE", "%s does not exist", m.file)}

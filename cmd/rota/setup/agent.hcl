@@ -99,8 +99,8 @@ data_dir = "/var/lib/rota"
 
 # --- Jobs on this node
 
-# The user for tasks that do not specify one. Without this setting, they run as the agent's user,
-# which is root.
+# The user for tasks that do not specify one. An agent that runs as root needs this setting.
+# "root" is allowed, but lets those tasks read the cluster's key.
 job_user = "rota"
 
 # The total weight of the work that can run on this node at once. A task has a weight of 1 by

@@ -28,6 +28,7 @@ var ErrUsage = errors.New("cannot set up this machine")
 type options struct {
 	file, keyFile  string
 	name           string
+	jobUser        string
 	address        string
 	machines       []string
 	join           []string
@@ -101,6 +102,7 @@ func (o *options) addFlags(cmd *cobra.Command) {
 	f.StringVar(&o.zone, "zone", "", "zone of this node")
 	f.StringVar(&o.file, "config", DefaultFile, "`FILE` to write the settings to")
 	f.StringVar(&o.keyFile, "key-file", "", "`FILE` of the cluster's key (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
+	f.StringVar(&o.jobUser, "job-user", "", "`USER` for tasks that name none (default: "+packageUser+" for root, and the current user for others)")
 	f.BoolVar(&o.open, "open", false, "create a cluster without a key: anyone who can reach its ports can run programs on it")
 	f.BoolVar(&o.force, "force", false, "change a configuration file that has different settings, and keep the old file as FILE.old")
 	f.BoolVar(&o.worker, "worker", false, "set up this machine as a worker of the servers in --join")
@@ -111,6 +113,7 @@ func (o *options) addFlags(cmd *cobra.Command) {
 // host is what is known of this machine.
 type host struct {
 	name      string
+	jobUser   string   // the default, or ""
 	addresses []net.IP // those that other machines may reach it at
 	resolve   func(ctx context.Context, network, name string) ([]net.IP, error)
 	access    func(path string, mode uint32) error // as access(2)
@@ -121,7 +124,7 @@ func thisHost() (host, error) {
 	if err != nil {
 		return host{}, fmt.Errorf("reading the host name: %w", err)
 	}
-	h := host{name: name, resolve: net.DefaultResolver.LookupIP, access: unix.Access}
+	h := host{name: name, jobUser: defaultJobUser(), resolve: net.DefaultResolver.LookupIP, access: unix.Access}
 	all, err := net.InterfaceAddrs()
 	if err != nil {
 		return host{}, fmt.Errorf("reading the addresses of this machine: %w", err)
@@ -145,11 +148,16 @@ func (o *options) setUp(ctx context.Context, q *questions, out io.Writer, h host
 	if dir := Nearest(filepath.Dir(o.file)); h.access(dir, unix.W_OK) != nil { // before anybody copies a key in vain
 		return fmt.Errorf("%w: this user cannot write to %s: run this as root, or choose another file with --config", ErrUsage, dir)
 	}
+	if !o.worker {
+		if err := o.ask(q, h); err != nil {
+			return err
+		}
+	}
+	if err := o.chooseJobUser(q, h); err != nil {
+		return err
+	}
 	if o.worker {
 		return o.setUpWorker(out, h)
-	}
-	if err := o.ask(q, h); err != nil {
-		return err
 	}
 	return o.run(ctx, out, h)
 }

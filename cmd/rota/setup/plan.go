@@ -34,6 +34,7 @@ type plan struct {
 	makesKey           bool // else it takes one that was copied
 	others             []string
 	noJobs             bool
+	jobUser            string
 	tokenFile          string // set only for a worker
 	old                existing
 	wasMember          bool // its mark keeps the machine from creating a cluster
@@ -46,7 +47,7 @@ func (o *options) newPlan() (*plan, error) {
 		return nil, err
 	}
 	noJobs := o.noJobs || !o.noJobsGiven && old.isTrue("no_jobs")
-	return &plan{name: o.name, region: o.region, zone: o.zone, file: o.file, noJobs: noJobs, old: old}, nil
+	return &plan{name: o.name, region: o.region, zone: o.zone, file: o.file, noJobs: noJobs, jobUser: o.jobUser, old: old}, nil
 }
 
 // checkNames normalizes and validates the name, region and zone of the node.

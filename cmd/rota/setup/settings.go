@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/user"
 	"strconv"
 	"strings"
 
@@ -19,9 +18,6 @@ import (
 //
 //go:embed agent.hcl
 var Settings []byte
-
-// jobUser is as whom tasks run that name no user, where there is such a user.
-const jobUser = "rota"
 
 // existing is the configuration file that a machine has before it is set up.
 type existing struct {
@@ -62,9 +58,6 @@ func (p *plan) base() document {
 		return p.old.document
 	}
 	d, _ := parseDocument(Settings)
-	if _, err := user.Lookup(jobUser); err != nil { // only the packages create that user
-		d = d.without("job_user")
-	}
 	return d
 }
 
@@ -74,7 +67,7 @@ func (p *plan) settings() document {
 	for i, m := range p.join {
 		quoted[i] = quote(m)
 	}
-	d := p.base().with("join", "["+strings.Join(quoted, ", ")+"]").withText("name", p.name)
+	d := p.base().with("join", "["+strings.Join(quoted, ", ")+"]").withText("name", p.name).withText("job_user", p.jobUser)
 	if p.name == "" {
 		d = d.without("name")
 	}

@@ -1,9 +1,12 @@
 package setup
 
 import (
+	"bufio"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -22,6 +25,7 @@ join = [
 bootstrap_expect = 3
 no_jobs          = true
 region           = "eu"
+job_user         = "batch"
 labels           = { db = "yes" }
 proxy            = "http://user:hunter2@proxy.example.com"
 key_file         = "KEY"
@@ -95,12 +99,38 @@ func TestInitNamesWhatItChanges(t *testing.T) {
 	}
 }
 
+func TestInitAlwaysWritesTheJobUser(t *testing.T) {
+	own, bare := strconv.Itoa(os.Geteuid()), machineAt("192.0.2.13")
+	bare.jobUser = ""
+	for name, c := range map[string]struct {
+		old, flag string
+		h         host
+		want      string
+	}{
+		"the default":          {string(Settings), "", machineAt("192.0.2.13"), "rota"},
+		"a file without it":    {"name = \"n3\"\n", "", machineAt("192.0.2.13"), "rota"},
+		"the existing setting": {usedServer, "", bare, "batch"},
+		"the flag":             {usedServer, own, bare, own},
+		"no default":           {string(Settings), "", bare, ""},
+		"an unknown user":      {string(Settings), "no-such-user", bare, ""},
+	} {
+		_, d, err := initOver(t, c.old, options{worker: true, join: []string{"192.0.2.11"}, force: true, jobUser: c.flag}, c.h)
+		if c.want == "" && (!errors.Is(err, ErrUsage) || d.isTrue("worker")) || c.want != "" && (err != nil || d.textOf("job_user") != c.want) {
+			t.Errorf("%s: %v\n%s", name, err, d.text)
+		}
+	}
+	var o options
+	if err := o.chooseJobUser(&questions{t.Context(), bufio.NewReader(strings.NewReader(own + "\n")), io.Discard}, bare); err != nil || o.jobUser != own {
+		t.Errorf("after a question: %q, %v", o.jobUser, err)
+	}
+}
+
 func TestWorkerSettingsFitAnImage(t *testing.T) {
 	o := options{worker: true, join: []string{"192.0.2.11"}}
 	if _, d, err := initOver(t, string(Settings), o, machineAt()); err != nil || d.body.Attributes["name"] != nil {
 		t.Errorf("%v\n%s", err, d.text)
 	}
-	const older = "name = \"box\"\nworker = true\njoin = [\"192.0.2.11\"]\ntoken_file = \"TOKEN\"\n"
+	const older = "name = \"box\"\nworker = true\njoin = [\"192.0.2.11\"]\ntoken_file = \"TOKEN\"\njob_user = \"rota\"\n"
 	if out, _, err := initOver(t, older, o, machineAt()); err != nil || !strings.Contains(out, "unchanged") {
 		t.Errorf("over the settings of an older version: %v\n%s", err, out)
 	}

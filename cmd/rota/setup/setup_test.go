@@ -20,7 +20,7 @@ import (
 
 // machineAt is a machine with these addresses.
 func machineAt(addresses ...string) host {
-	h := host{name: "box", resolve: net.DefaultResolver.LookupIP, access: unix.Access}
+	h := host{name: "box", jobUser: "rota", resolve: net.DefaultResolver.LookupIP, access: unix.Access}
 	for _, a := range addresses {
 		h.addresses = append(h.addresses, net.ParseIP(a))
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ func initIn(t *testing.T, dir, stdin, args string) (string, error) {
 	var out strings.Builder
 	cmd := Command()
 	cmd.SilenceUsage, cmd.SilenceErrors = true, true
-	cmd.SetArgs(append(strings.Fields(args), "--name", "w1", "--config", filepath.Join(dir, "agent.hcl")))
+	cmd.SetArgs(append(strings.Fields(args), "--name", "w1", "--job-user", strconv.Itoa(os.Geteuid()), "--config", filepath.Join(dir, "agent.hcl")))
 	cmd.SetIn(strings.NewReader(stdin))
 	cmd.SetOut(&out)
 	err := cmd.ExecuteContext(t.Context())

@@ -78,7 +78,7 @@ type Config struct {
 	Drain time.Duration
 	// WorkspaceDir holds the workspaces of runs. Empty means the default; see [Config.Workspaces].
 	WorkspaceDir string
-	// JobUser is as whom tasks run here that name no user; empty means as the agent.
+	// JobUser is the user of tasks that name none. Empty means the agent's user, if [Config.CheckAccess] allows that.
 	JobUser string
 	// Backup: the node writes backups of the cluster by itself.
 	Backup BackupConfig

@@ -111,7 +111,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringArrayVar(&c.TrustedProxies, "trusted-proxy", nil, "`ADDR` or network of a reverse proxy whose X-Forwarded-For header is trusted; may be repeated")
 	f.StringVar(&c.Proxy, "proxy", "", "`URL` of the proxy for alerts, image pulls, the output store and OIDC")
 	f.StringArrayVar(&c.NoProxy, "no-proxy", nil, "`HOST`, domain or network to reach without the proxy; may be repeated")
-	f.StringVar(&c.JobUser, "job-user", "", "run tasks that specify no user as this `USER`: a name, a uid, or uid:gid (default: the agent's user)")
+	f.StringVar(&c.JobUser, "job-user", "", "run tasks that specify no user as this `USER`: a name, a uid, or uid:gid; required for root on a worker or with a key (default: the agent's user)")
 	f.StringVar(&c.WorkspaceDir, "workspace-dir", "", "`DIR` for the workspaces of runs (default: DATA_DIR-workspaces for root, otherwise DATA_DIR/workspaces)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "maximum number of jobs for per-job metrics; above it, metrics are reported per group")
 	f.StringVar(&c.Metrics.GroupLabel, "metrics-group-label", "", "`KEY` of the job label that divides a namespace into groups for metrics (default: one group per namespace)")

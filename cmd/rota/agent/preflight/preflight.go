@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,7 +45,7 @@ func Check(ctx context.Context, cfg config.Config, dataDir, version string, stde
 	}
 	if err == nil && cfg.Worker {
 		_, err = cfg.JoinToken(true)
-		return err
+		return cmp.Or(err, cfg.CheckAccess(false, os.Geteuid() == 0))
 	}
 	if err == nil {
 		err = checkReloadedKeys(ctx, &cfg, dataDir)
@@ -74,6 +75,9 @@ func checkReloadedKeys(ctx context.Context, c *config.Config, dataDir string) er
 		return err
 	}
 	secured, err := datadir.WasSecured(dataDir, keys)
+	if err == nil {
+		err = c.CheckAccess(keys != nil, os.Geteuid() == 0)
+	}
 	if err != nil || !secured {
 		return err
 	}

@@ -60,7 +60,7 @@ func TestKeysOfAReload(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		cfg := config.Config{KeyFile: path}
+		cfg := config.Config{KeyFile: path, JobUser: "root"}
 		if err := checkReloadedKeys(t.Context(), &cfg, dir); errors.Is(err, config.ErrBadConfig) != refused {
 			t.Errorf("refused %v: %v", refused, err)
 		}

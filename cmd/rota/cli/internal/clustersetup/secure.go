@@ -88,11 +88,12 @@ func nextStep(s *api.Security) string {
 To secure it:
   1. on one machine: rota keygen
   2. copy ` + clusterkey.DefaultPath + ` to all other machines, preserving its permissions
-  3. reload each agent (systemctl reload rota), in any order: clients are not affected yet
-  4. rota secure
+  3. in the settings of each agent, remove key_file = "none", and make sure that job_user is set
+  4. reload each agent (systemctl reload rota), in any order: clients are not affected yet
+  5. rota secure
 `
 	case len(without) > 0:
-		return "No key file on " + strings.Join(without, ", ") + ": copy " + clusterkey.DefaultPath + " there, reload the agents, and run this again.\n"
+		return "No key file on " + strings.Join(without, ", ") + ": copy " + clusterkey.DefaultPath + ` there, remove key_file = "none" from their settings, reload the agents, and run this again.` + "\n"
 	case len(keys) > 1:
 		return "The nodes use different keys: copy one node's key file to all other nodes, reload the agents, and run this again.\n"
 	}
