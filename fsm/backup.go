@@ -3,62 +3,39 @@ package fsm
 import (
 	"bufio"
 	"compress/gzip"
-	"crypto/sha256"
-	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"hash"
 	"io"
 
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// A backup is a file that holds the state of one index:
-//
-//	backupMagic
-//	blocks: a length of four bytes, big endian, and so many bytes
-//	four zero bytes
-//	the SHA-256 of everything before it
-//
-// The first block is the header as JSON; the others, put together, are a snapshot
-// (store_snapshot.go) in the form of gzip. So a file that was cut short, a byte that was
-// changed and a file of another kind are told from each other, also in a stream.
-//
-// The magic, the blocks, the JSON header and the checksum must never change, because older clients verify them when
-// they save a backup.
+// backupBlock is the size of the blocks in which the state is written.
+const backupBlock = 256 << 10
+
+// MaxStateBytes bounds the compressed state of a backup that is restored, because every server holds all of it in memory
+// for a moment. MaxBackupBytes bounds the whole backup, whose archived records are streamed.
 const (
-	backupMagic = "rota backup\n"
-	// backupVersion is the version of the blocks' content. A change of the state needs no new one:
-	// the log format says which programs know it.
-	backupVersion = 1
-	// backupBlock is how much one block holds.
-	backupBlock    = 256 << 10
-	maxBackupBlock = 1 << 20
+	MaxStateBytes  = 1 << 30
+	MaxBackupBytes = 1 << 40
 )
 
-// MaxBackupBytes bounds a backup that is to be restored: every node holds all of it in
-// memory for a moment.
-const MaxBackupBytes = 1 << 30
+// BackupHeader completes the header for a backup of the view. The caller sets CreatedAt, Node and RotaVersion.
+func BackupHeader(v *View, h model.BackupHeader) model.BackupHeader {
+	h.Version, h.Index, h.Format = backup.StateVersion, v.index, v.Settings().Format
+	return h
+}
 
-// WriteBackup writes the view as a backup. Of the header the caller sets CreatedAt, Node
-// and RotaVersion. It runs beside Apply, and costs about as much as a snapshot.
+// WriteBackup writes a backup of the view without the archive. The header is as for [BackupHeader]. It runs concurrently
+// with Apply, and costs about as much as a snapshot.
 func (v *View) WriteBackup(w io.Writer, h model.BackupHeader) error {
-	h.Version, h.Index, h.Format = backupVersion, v.index, v.Settings().Format
-	header, err := json.Marshal(h)
-	if err != nil {
-		return fmt.Errorf("writing a backup: %w", err)
-	}
-	blocks := &blockWriter{w: w, sum: sha256.New()}
-	err = blocks.send([]byte(backupMagic))
+	envelope, err := backup.NewEncoder(w, BackupHeader(v, h))
 	if err == nil {
-		_, err = blocks.Write(header)
+		err = writePacked(envelope, v)
 	}
 	if err == nil {
-		err = writePacked(blocks, v)
-	}
-	if err == nil {
-		err = blocks.end()
+		err = envelope.Close()
 	}
 	if err != nil {
 		return fmt.Errorf("writing a backup: %w", err)
@@ -78,39 +55,4 @@ func writePacked(blocks io.Writer, v *View) error {
 		return err
 	}
 	return errors.Join(rows.Flush(), packed.Close(), buffer.Flush())
-}
-
-// blockWriter writes each piece that it is given as a block, and sums up what it sends.
-type blockWriter struct {
-	w   io.Writer
-	sum hash.Hash
-}
-
-func (b *blockWriter) send(p []byte) error {
-	b.sum.Write(p)
-	_, err := b.w.Write(p)
-	return err
-}
-
-func (b *blockWriter) Write(p []byte) (int, error) {
-	for rest := p; len(rest) > 0; {
-		piece := rest[:min(len(rest), maxBackupBlock)]
-		rest = rest[len(piece):]
-		err := b.send(binary.BigEndian.AppendUint32(nil, uint32(len(piece)))) //nolint:gosec // bounded above
-		if err == nil {
-			err = b.send(piece)
-		}
-		if err != nil {
-			return 0, err
-		}
-	}
-	return len(p), nil
-}
-
-func (b *blockWriter) end() error {
-	if err := b.send(make([]byte, 4)); err != nil {
-		return err
-	}
-	_, err := b.w.Write(b.sum.Sum(nil))
-	return err
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,6 +19,9 @@ type RestoreBackup struct {
 	// Pin names the key that people's connections saw in the cluster of the backup, if the key
 	// file here opens it. It is empty otherwise.
 	Pin string `codec:"pin,omitempty"`
+	// HasArchive is set if the leader has stored all archived records of the backup's past. It requires
+	// model.FeatureRestoredArchive.
+	HasArchive bool `codec:"ha,omitempty"`
 	model.RestoreOptions
 }
 
@@ -69,7 +73,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader) (result *model.RestoreResult, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			result, err = nil, fmt.Errorf("%w: the contents of the backup are inconsistent: %v", ErrBackupDamaged, p)
+			result, err = nil, fmt.Errorf("%w: the contents of the backup are inconsistent: %v", backup.ErrDamaged, p)
 		}
 	}()
 	v := s.Read()
@@ -121,13 +125,13 @@ func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	if err != nil {
 		return nil, err
 	}
-	if own := v.Settings().Format; b.Format > own {
-		return nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Format, own)
+	if own := v.Settings().Format; b.Header.Format > own {
+		return nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Header.Format, own)
 	}
 	s.next.db.Compact()
 	s.next.finishLoading()
-	s.result.BackupHeader = b.BackupHeader
-	next := max(index, b.Index) + restoreGap
+	s.result.BackupHeader = b.Header
+	next := max(index, b.Header.Index) + restoreGap
 	s.change = s.next.change(next)
 	s.actor, s.atomic = actor, true
 	s.finish()

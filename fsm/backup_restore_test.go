@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -309,7 +310,7 @@ func TestRestoreBackupRefuses(t *testing.T) {
 		t.Errorf("a cluster at work: %v", err)
 	}
 	l.took(l.report(gate, ReportEnded, model.AttemptSucceeded))
-	if _, err = l.restore(data[:len(data)-1], model.RestoreOptions{Force: true}); !errors.Is(err, ErrBackupCut) {
+	if _, err = l.restore(data[:len(data)-1], model.RestoreOptions{Force: true}); !errors.Is(err, backup.ErrTruncated) {
 		t.Errorf("half a backup: %v", err)
 	}
 	if l.view().Job(key("precious")) == nil {

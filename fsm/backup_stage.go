@@ -54,8 +54,8 @@ func applyStageBackup(c *change, cmd *StageBackup) (any, error) {
 	default:
 		next.End += last.End
 	}
-	if next.End > MaxBackupBytes {
-		return nil, fmt.Errorf("%w: the backup has more than %d bytes", model.ErrInvalid, MaxBackupBytes)
+	if next.End > MaxStateBytes {
+		return nil, fmt.Errorf("%w: the backup has more than %d bytes", model.ErrInvalid, MaxStateBytes)
 	}
 	c.put(tableStaged, next)
 	return nil, nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,7 +29,7 @@ func TestInspectBackup(t *testing.T) {
 	l := busy(t)
 	l.pause("job-4", true)
 	data := l.backedUp()
-	got, err := InspectBackup(iotest.OneByteReader(bytes.NewReader(data)))
+	got, err := InspectBackup(iotest.OneByteReader(bytes.NewReader(data)), backup.Parts{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +40,7 @@ func TestInspectBackup(t *testing.T) {
 		BackupHeader: model.BackupHeader{Version: 1, CreatedAt: l.now, Node: "n1", RotaVersion: "1.2.3", Index: l.index, Format: model.Format},
 		Size:         int64(len(data)), StateSize: got.StateSize, Checksum: got.Checksum,
 		Nodes: []string{"n1", "n2"}, Jobs: 6, Paused: 1, Pools: 1, Runs: count(l.view().AllRuns("")), ActiveRuns: count(l.view().AllActiveRuns()),
-		Fires: 5, Notifications: count(l.view().Notifications(0)), Settings: *l.view().Settings(),
+		Secrets: 1, Tokens: 1, Fires: 5, Notifications: count(l.view().Notifications(0)), Settings: *l.view().Settings(),
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -54,7 +55,7 @@ func TestBackupDamage(t *testing.T) {
 	whole := l.backedUp()
 	try := func(name string, data []byte, want ...error) {
 		t.Helper()
-		_, err := InspectBackup(bytes.NewReader(data))
+		_, err := InspectBackup(bytes.NewReader(data), backup.Parts{})
 		for _, w := range want {
 			if errors.Is(err, w) && errors.Is(err, model.ErrInvalid) {
 				return
@@ -64,25 +65,25 @@ func TestBackupDamage(t *testing.T) {
 	}
 	for i := range whole {
 		if i > 0 {
-			try("cut", whole[:i], ErrBackupCut)
-			if _, err := InspectBackup(bytes.NewReader(whole[:i])); !strings.Contains(err.Error(), fmt.Sprintf("it has %d bytes", i)) {
+			try("cut", whole[:i], backup.ErrTruncated)
+			if _, err := InspectBackup(bytes.NewReader(whole[:i]), backup.Parts{}); !strings.Contains(err.Error(), fmt.Sprintf("it has %d bytes", i)) {
 				t.Errorf("cut after %d bytes: %v", i, err)
 			}
 		}
 		changed := bytes.Clone(whole)
 		changed[i] ^= 0x41
 		switch {
-		case i < len(backupMagic):
-			try("magic changed", changed, ErrNoBackup)
+		case i < len(backup.Magic):
+			try("magic changed", changed, backup.ErrNotBackup)
 		default: // a length that has grown wants more than there is
-			try("changed", changed, ErrBackupDamaged, ErrBackupCut, ErrBackupNewer)
+			try("changed", changed, backup.ErrDamaged, backup.ErrTruncated, backup.ErrNewer)
 		}
 	}
-	try("prolonged", append(bytes.Clone(whole), '\n'), ErrBackupDamaged)
-	try("empty", nil, ErrNoBackup)
-	try("a job file", []byte(`job "a" {}`), ErrNoBackup)
+	try("prolonged", append(bytes.Clone(whole), '\n'), backup.ErrDamaged)
+	try("empty", nil, backup.ErrNotBackup)
+	try("a job file", []byte(`job "a" {}`), backup.ErrNotBackup)
 	broken := errors.New("the disk")
-	_, err := InspectBackup(io.MultiReader(bytes.NewReader(whole[:100]), iotest.ErrReader(broken)))
+	_, err := InspectBackup(io.MultiReader(bytes.NewReader(whole[:100]), iotest.ErrReader(broken)), backup.Parts{})
 	if !errors.Is(err, broken) || errors.Is(err, model.ErrInvalid) {
 		t.Errorf("a disk that fails is taken for a bad backup: %v", err)
 	}
@@ -91,8 +92,8 @@ func TestBackupDamage(t *testing.T) {
 func TestBackupOfANewerVersion(t *testing.T) {
 	l := newLab(t)
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format + 1})
-	_, err := InspectBackup(bytes.NewReader(l.backedUp()))
-	if !errors.Is(err, ErrBackupNewer) || !strings.Contains(err.Error(), "1.2.3") || !strings.Contains(err.Error(), "upgrade") {
+	_, err := InspectBackup(bytes.NewReader(l.backedUp()), backup.Parts{})
+	if !errors.Is(err, backup.ErrNewer) || !strings.Contains(err.Error(), "1.2.3") || !strings.Contains(err.Error(), "upgrade") {
 		t.Errorf("error %v", err)
 	}
 }
@@ -113,7 +114,7 @@ func FuzzBackup(f *testing.F) {
 	whole := l.backedUp()
 	f.Add(whole, uint16(0))
 	f.Add(whole[:len(whole)/2], uint16(0))
-	f.Add([]byte(backupMagic+"\x7f\xff\xff\xff"), uint16(0))
+	f.Add([]byte(backup.Magic+"\x7f\xff\xff\xff"), uint16(0))
 	f.Add(whole, uint16(len(whole)/2))
 	f.Fuzz(func(t *testing.T, data []byte, at uint16) {
 		if int(at) < len(data) && at > 0 {
@@ -121,7 +122,7 @@ func FuzzBackup(f *testing.F) {
 			data[at]++
 		}
 		boundedMemory(t, len(data), func() {
-			if _, err := InspectBackup(bytes.NewReader(data)); err != nil && !errors.Is(err, model.ErrInvalid) {
+			if _, err := InspectBackup(bytes.NewReader(data), backup.Parts{}); err != nil && !errors.Is(err, model.ErrInvalid) {
 				t.Errorf("the error does not blame the file: %v", err)
 			}
 		})

@@ -40,13 +40,6 @@ func (s *Store) SetArchiver(a Archiver) {
 	s.state.Load().archiver = a
 }
 
-// SyncArchive calls Sync of the archiver, if there is one.
-func (s *Store) SyncArchive() {
-	if s.archiver != nil {
-		s.archiver.Sync()
-	}
-}
-
 // archive passes the records of the entries after the index after to the archiver. It uses the committed settings.
 func (st *state) archive(after, last uint64, records []Record) {
 	settings := st.settings.Load()
@@ -70,7 +63,7 @@ const maxAncestors = 32
 func withAncestors(old *model.Archive, ancestors ...model.LogRange) *model.Archive {
 	next := *old
 	for _, a := range ancestors {
-		if !slices.ContainsFunc(next.Ancestors, func(known model.LogRange) bool { return known.Cluster == a.Cluster }) {
+		if !slices.ContainsFunc(old.Ancestors, func(known model.LogRange) bool { return known.Cluster == a.Cluster }) {
 			next.Ancestors = append(slices.Clip(next.Ancestors), a)
 		}
 	}
@@ -152,16 +145,27 @@ func (s *restoration) inheritArchive(settings *model.Settings) {
 		return
 	}
 	backup := s.settings.Archive
-	ancestors := append(slices.Clone(backup.Ancestors), model.LogRange{Cluster: s.settings.Cluster, After: backup.Since, Last: s.index - 1})
-	ancestors = slices.DeleteFunc(ancestors, func(a model.LogRange) bool { return a.Cluster == settings.Cluster })
-	for i := range ancestors {
-		ancestors[i].FromBackup = true
+	past := model.LogRange{Cluster: s.settings.Cluster, After: backup.Since, Last: s.index - 1, FromBackup: true}
+	ancestors := slices.Clone(backup.Ancestors)
+	if s.bringsArchive() {
+		ancestors = append(ancestors, model.LogRange{Cluster: past.Cluster, After: past.After, Last: s.result.Index})
+		past.After = s.result.Index
+	} else {
+		for i := range ancestors {
+			ancestors[i].FromBackup = true
+		}
 	}
+	ancestors = slices.DeleteFunc(append(ancestors, past), func(a model.LogRange) bool { return a.Cluster == settings.Cluster })
 	settings.Archive = withAncestors(settings.Archive, ancestors...)
 	erasures := slices.Concat(backup.Erasures, settings.Archive.Erasures) // a copied file may predate those of the backup
 	slices.SortStableFunc(erasures, func(a, b model.Erasure) int { return cmp.Compare(a.Index, b.Index) })
 	erasures = withoutRepeats(erasures)
 	settings.Archive.Erasures = erasures[max(0, len(erasures)-maxErasures):]
+}
+
+// bringsArchive reports whether the servers must have the archived records of the backup's past.
+func (s *restoration) bringsArchive() bool {
+	return s.cmd.HasArchive && s.own.supports(model.FeatureRestoredArchive)
 }
 
 // noteUnarchived records whether the restore discards runs that the archive does not get. The restored jobs cannot tell.

@@ -267,3 +267,19 @@ func TestRelatedRunsAreBounded(t *testing.T) {
 	erase.At = l.now.Add(keepErasureFor)
 	l.must(model.OpEraseHistory, erase)
 }
+
+func TestARestoredArchiveIsRequired(t *testing.T) {
+	first, _ := archivingLab(t, model.History{})
+	data, since, last := first.backedUp(), first.view().Settings().Archive.Since, first.store.Index()
+	for _, hasArchive := range []bool{true, false} {
+		next := newLab(t)
+		next.must(model.OpNameCluster, NameCluster{Cluster: "new"})
+		next.must(model.OpStageBackup, StageBackup{ID: "r", Data: data})
+		next.must(model.OpRestoreBackup, RestoreBackup{At: next.now, ID: "r", Pieces: 1, HasArchive: hasArchive})
+		settings := next.view().Settings()
+		isRequired := settings.Archive.Ancestors[0] == model.LogRange{Cluster: t.Name(), After: since, Last: last}
+		if isLost := settings.Losses.ArchiveLostUntil() != 0; isRequired != hasArchive || isLost == hasArchive {
+			t.Errorf("with the archive: %v, ancestors %+v, losses %+v", hasArchive, settings.Archive.Ancestors, settings.Losses)
+		}
+	}
+}

@@ -124,7 +124,7 @@ func (s *restoration) noteRestore() {
 			l.RestoredFrom = 0
 		}
 		if backup.Cluster != s.own.Settings().Cluster {
-			l.Moved = now
+			l.Moved, l.MovedArchive = now, s.bringsArchive() && earlier.ArchiveLostUntil() == 0
 		}
 		l.Forgotten, l.Unrecorded = min(earlier.Forgotten, now), min(earlier.Unrecorded, now)
 		if !model.FeatureRemovedHistory.InFormat(s.result.Format) {

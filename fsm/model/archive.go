@@ -20,8 +20,8 @@ type LogRange struct {
 	Cluster string `codec:"c"`
 	After   uint64 `codec:"a"`
 	Last    uint64 `codec:"l"`
-	// FromBackup is set if this cluster was restored from a backup of that cluster. Its servers then have the records
-	// only if an admin has copied the files.
+	// FromBackup is set if this cluster was restored from a backup of that cluster that lacked this part, or some of it.
+	// The servers then need not have its records.
 	FromBackup bool `codec:"b,omitempty"`
 }
 

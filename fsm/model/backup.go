@@ -26,6 +26,10 @@ type RestoreOptions struct {
 	CatchUp bool `codec:"cu,omitempty" json:"catch_up,omitempty"`
 	// Force allows the restore to replace a cluster that has jobs.
 	Force bool `codec:"f,omitempty" json:"force,omitempty"`
+	// Partial allows the restore of a scheduled backup without its archive files.
+	Partial bool `codec:"-" json:"partial,omitempty"`
+	// ArchiveOnly adds the archived records that the cluster lacks, and changes nothing else.
+	ArchiveOnly bool `codec:"-" json:"archive_only,omitempty"`
 }
 
 // RestoreResult describes a restored backup and the effects of restoring it.
@@ -35,6 +39,11 @@ type RestoreResult struct {
 	Jobs int `json:"jobs"`
 	// Runs is the number of runs that were restored.
 	Runs int `json:"runs"`
+	// ArchivedRuns is the number of runs that were added to the archive.
+	ArchivedRuns int `json:"archived_runs,omitempty"`
+	// ArchiveIncomplete is true if the cluster lacks archived records from before the backup, because the backup did not
+	// have them.
+	ArchiveIncomplete bool `json:"archive_incomplete,omitempty"`
 	// Ended is the number of runs that were active in the backup, and that the restore ended.
 	Ended int `json:"ended_runs"`
 	// Dropped is the number of notifications that were pending in the backup, and that the restore dropped.

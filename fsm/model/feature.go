@@ -423,4 +423,7 @@ const (
 	FeatureRelatedErasures Feature = 11
 	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
 	FeatureOutputSizes Feature = 11
+	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every
+	// server must have those records.
+	FeatureRestoredArchive Feature = 11
 )

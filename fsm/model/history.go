@@ -181,8 +181,18 @@ type HistoryLosses struct {
 	// Moved is the time of the latest restore of another cluster's backup. This cluster does not have the events of the
 	// other one, or the part of its audit log that followed the backup.
 	Moved Time `codec:"m,omitempty"`
+	// MovedArchive is set if that restore has also brought the whole archive of the other cluster.
+	MovedArchive bool `codec:"ma,omitempty"`
 	// Forgotten is the latest time of a run or an outcome of a deleted job of which nothing is left.
 	Forgotten Time `codec:"f,omitempty"`
+}
+
+// ArchiveLostUntil returns the time up to which archived records were left behind in another cluster, or 0.
+func (l *HistoryLosses) ArchiveLostUntil() Time {
+	if l.MovedArchive {
+		return 0
+	}
+	return l.Moved
 }
 
 // JobKey returns the name of the job.

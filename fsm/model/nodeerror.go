@@ -32,8 +32,10 @@ const (
 	// NodeErrorGossip means that a server's gossip does not reach other servers, although they are running.
 	NodeErrorGossip = "gossip"
 	// NodeErrorArchiveGap means that a server lacks archived records, and is trying to fetch them. Unlike the other
-	// kinds, it is only a warning, except during the first [LossReportedFor] of a gap that every server has.
+	// kinds, it is only a warning.
 	NodeErrorArchiveGap = "archive_gap"
+	// NodeErrorArchiveLoss means that a server has found within [LossReportedFor] that no server has some archived records.
+	NodeErrorArchiveLoss = "archive_loss"
 )
 
 // LossReportedFor is how long a loss of output or of archived records degrades the cluster's health. It may be impossible
@@ -45,6 +47,7 @@ func NodeErrorKinds() []string {
 	return []string{
 		NodeErrorPathTrigger, NodeErrorBootTrigger, NodeErrorReload, NodeErrorSchedule, NodeErrorCallRefused, NodeErrorWorkerRefused,
 		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence, NodeErrorGossip, NodeErrorArchiveGap,
+		NodeErrorArchiveLoss,
 	}
 }
 

@@ -33,6 +33,8 @@ type Config struct {
 	CheckRoom func() error
 	// Peers returns the other servers of the cluster.
 	Peers func() []Peer
+	// NoteBulkWork is called for each chunk of records that is copied.
+	NoteBulkWork func()
 	// NoSync omits fsync. It is for tests.
 	NoSync bool
 }
@@ -41,6 +43,8 @@ type Config struct {
 type Archive struct {
 	cfg   Config
 	codec *codec
+	// otherErasures holds the erasures of a backup whose records are written here. See [Restoration].
+	otherErasures []model.Erasure
 
 	// writing is held while a file is changed, replaced or removed. It is taken before mu.
 	writing sync.Mutex
@@ -51,6 +55,7 @@ type Archive struct {
 	segments []segment
 	queue    queue
 	expired  expiry
+	lost     lostRanges
 	// retired holds the files that have left segments. They stay open for the readers that still use them.
 	retired []retiredFile
 	// The errors are those of opening the files, of the latest write of the queue, and of the latest erasure.
@@ -68,6 +73,7 @@ func Open(cfg Config) *Archive {
 	a := &Archive{cfg: cfg, codec: newCodec(), wake: make(chan struct{}, 1), stop: make(chan struct{}), stopped: make(chan struct{})}
 	a.queue.written = make(chan struct{})
 	a.expired = a.loadExpiry()
+	_ = a.loadJSON(lostFile, &a.lost) // without it, a loss is found again
 	a.removeTemporary()
 	a.openNewFiles(func(fs.FileInfo) bool { return true })
 	cfg.Store.SetArchiver(a)
@@ -118,6 +124,12 @@ func (a *Archive) Run(ctx context.Context) error {
 	a.maintain(ctx)
 	loops.Wait()
 	return nil
+}
+
+func (a *Archive) noteBulkWork() {
+	if a.cfg.NoteBulkWork != nil {
+		a.cfg.NoteBulkWork()
+	}
 }
 
 // Err returns why files of the archive cannot be opened or written, or nil.

@@ -32,6 +32,10 @@ func common(ranges, others []model.LogRange) []model.LogRange {
 	return subtract(ranges, subtract(ranges, others))
 }
 
+func covers(ranges []model.LogRange, r model.LogRange) bool {
+	return len(subtract([]model.LogRange{r}, ranges)) == 0
+}
+
 func overlaps(ranges []model.LogRange, r model.LogRange) bool {
 	return slices.ContainsFunc(ranges, func(other model.LogRange) bool { return !isEmpty(intersect(other, r)) })
 }
@@ -105,6 +109,9 @@ func (c *contents) held() []model.LogRange {
 	return ranges
 }
 
+// settled returns the ranges that are held or have expired.
+func (c *contents) settled() []model.LogRange { return append(c.held(), c.expired.Ranges...) }
+
 // gap is a part of the lineage that is neither held nor expired.
 type gap struct {
 	model.LogRange
@@ -115,7 +122,7 @@ type gap struct {
 // gaps returns the gaps, oldest first.
 func (c *contents) gaps(now model.Time) []gap {
 	var gaps []gap
-	for _, r := range subtract(c.lineage, append(c.held(), c.expired.Ranges...)) {
+	for _, r := range subtract(c.lineage, c.settled()) {
 		g := gap{r, now}
 		follows := func(next model.LogRange) bool { return next.After >= r.Last && !next.FromBackup }
 		for i := range c.segments {

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -203,4 +204,28 @@ func (a *Archive) remove(s *segment) {
 	if err := os.Remove(s.path); err != nil {
 		a.cfg.Logger.Warn("cannot remove a file of the archive that is no longer needed; remove it by hand", "file", s.path, "error", err)
 	}
+}
+
+// loadJSON decodes a small file of the directory. It leaves value unchanged if the file does not exist.
+func (a *Archive) loadJSON(name string, value any) error {
+	data, err := os.ReadFile(filepath.Join(a.cfg.Dir, name))
+	if err == nil {
+		return json.Unmarshal(data, value)
+	}
+	if isMissing(err) {
+		return nil
+	}
+	return err
+}
+
+// saveJSON replaces a small file of the directory. The caller holds a.writing.
+func (a *Archive) saveJSON(name string, value any) error {
+	data, err := json.Marshal(value)
+	if err == nil {
+		err = os.MkdirAll(a.cfg.Dir, 0o700)
+	}
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(filepath.Join(a.cfg.Dir, name), data, atomicfile.Options{Perm: 0o600, NoSync: a.cfg.NoSync, SingleWriter: true})
 }

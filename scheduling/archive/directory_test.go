@@ -93,3 +93,21 @@ func TestCopyingTheDirectoryBackLosesNothing(t *testing.T) {
 		t.Errorf("the older copy was kept: %v", files)
 	}
 }
+
+func TestALossIsRecentForADay(t *testing.T) {
+	s := newServer(t, nil)
+	s.skipTo(10)
+	s.fillFrom(Peer{ID: "down", Holdings: func(context.Context) (Holdings, error) { return Holdings{}, os.ErrClosed }})
+	if s.RecentlyLostUntil() != 0 {
+		t.Error("records count as lost although a server has not responded")
+	}
+	for hours := range 30 {
+		s.fillFrom()
+		if isRecent := s.RecentlyLostUntil() != 0; isRecent != (hours < 24) {
+			t.Fatalf("recent after %d hours: %v", hours, isRecent)
+		}
+		s.now += 60 * minute
+		s.close(context.Background())
+		s.open()
+	}
+}

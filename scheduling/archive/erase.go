@@ -20,12 +20,19 @@ type erasures struct {
 	byJob map[model.JobKey][]model.Erasure
 }
 
-func erasuresOf(settings *model.Settings) *erasures {
+func erasuresOf(settings *model.Settings) *erasures { return indexErasures(listOfErasures(settings)) }
+
+func listOfErasures(settings *model.Settings) []model.Erasure {
+	if settings.Archive == nil {
+		return nil
+	}
+	return settings.Archive.Erasures
+}
+
+func indexErasures(list []model.Erasure) *erasures {
 	x := &erasures{byJob: map[model.JobKey][]model.Erasure{}}
-	if settings.Archive != nil {
-		for _, e := range settings.Archive.Erasures {
-			x.latest, x.byJob[e.Job] = max(x.latest, e.Index), append(x.byJob[e.Job], e)
-		}
+	for _, e := range list {
+		x.latest, x.byJob[e.Job] = max(x.latest, e.Index), append(x.byJob[e.Job], e)
 	}
 	return x
 }

@@ -3,6 +3,7 @@ package archive
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -10,11 +11,12 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // chunkBytes is about the memory of the records in one chunk.
-const chunkBytes = 8 << 20
+const chunkBytes = 2 << 20
 
 // Holdings describes what a server has.
 type Holdings struct {
@@ -75,35 +77,37 @@ func (a *Archive) Holdings() Holdings {
 
 // Export returns the first records of a range. The error wraps model.ErrNotFound if this server lacks them.
 func (a *Archive) Export(ctx context.Context, r Request) (Chunk, error) {
-	find := func() *segment {
-		segments := a.current()
-		i := slices.IndexFunc(segments, func(s segment) bool { return s.Cluster == r.Range.Cluster && hasIndex(s.LogRange, r.Range.After+1) })
-		if i < 0 || isEmpty(r.Range) {
-			return nil
-		}
-		return &segments[i]
-	}
-	if find() == nil {
+	b, resume, err := a.read(r)
+	if errors.Is(err, model.ErrNotFound) {
 		a.sync(ctx)
+		b, resume, err = a.read(r)
 	}
-	s := find()
-	if s == nil || r.Resume != nil && (r.Resume.File != s.name || r.Resume.Erased != s.Erased || r.Resume.Block > s.Blocks) {
-		return Chunk{}, fmt.Errorf("the archived records after index %d: %w", r.Range.After, model.ErrNotFound)
-	}
-	b, resume, err := a.readBatch(s, intersect(r.Range, s.LogRange), r.Resume)
 	if err != nil {
 		return Chunk{}, err
 	}
-	return Chunk{Last: b.Last, At: b.at, Resume: resume, Records: a.codec.pack(nil, model.Marshal(wireRecordsOf(b.records)))}, nil
+	return Chunk{Last: b.Last, At: b.at, Resume: resume, Records: a.encodeRecords(b.records)}, nil
+}
+
+// read is like readBatch for the file that has the beginning of a requested range.
+func (a *Archive) read(r Request) (*batch, *Position, error) {
+	for _, s := range a.current() {
+		canResume := r.Resume == nil || r.Resume.File == s.name && r.Resume.Erased == s.Erased && r.Resume.Block <= s.Blocks
+		if s.Cluster == r.Range.Cluster && hasIndex(s.LogRange, r.Range.After+1) && !isEmpty(r.Range) && canResume {
+			return a.readBatch(&s, intersect(r.Range, s.LogRange), r.Resume)
+		}
+	}
+	return nil, nil, fmt.Errorf("the archived records after index %d: %w", r.Range.After, model.ErrNotFound)
 }
 
 // readBatch reads the first records of a range that a file covers. If the batch is partial, it also returns the position
 // at which the next call must resume.
 func (a *Archive) readBatch(s *segment, r model.LogRange, resume *Position) (b *batch, next *Position, err error) {
+	a.noteBulkWork()
 	b = &batch{LogRange: r, at: s.Updated}
 	if r.After == s.After {
 		b.at = s.Opened
 	}
+	defer boltfile.ReleaseMapping(s.path) // each page is read once
 	err = s.view(func(tx *bbolt.Tx) error {
 		blocks := a.newBlockReader(tx)
 		at, err := resume, error(nil)
@@ -153,6 +157,11 @@ func seekIndex(blocks *blockReader, s *segment, index uint64) (*Position, error)
 	return at, err
 }
 
+// encodeRecords returns a compressed wireRecords. Backups contain it, so its encoding is released data.
+func (a *Archive) encodeRecords(records []fsm.Record) []byte {
+	return a.codec.pack(nil, model.Marshal(wireRecordsOf(records)))
+}
+
 func wireRecordsOf(records []fsm.Record) *wireRecords {
 	wire, positions := &wireRecords{}, map[*model.JobVersion]int{nil: 0}
 	for i := range records {
@@ -168,24 +177,31 @@ func wireRecordsOf(records []fsm.Record) *wireRecords {
 
 // batchOf decodes and checks the response to a request for a range.
 func (a *Archive) batchOf(r model.LogRange, c *Chunk) (*batch, error) {
-	var wire wireRecords
-	if err := a.codec.unpackRow(c.Records, &wire); err != nil {
-		return nil, fmt.Errorf("decoding the records: %w", err)
+	b, err := a.decodeRecords(batch{LogRange: model.LogRange{Cluster: r.Cluster, After: r.After, Last: c.Last}, at: c.At, partial: c.Resume != nil}, c.Records)
+	if err != nil {
+		return nil, err
 	}
-	b := &batch{LogRange: model.LogRange{Cluster: r.Cluster, After: r.After, Last: c.Last}, at: c.At, partial: c.Resume != nil}
-	progresses := c.Last > r.After || c.Last == r.After && b.partial && len(wire.Records) > 0
+	progresses := c.Last > r.After || c.Last == r.After && b.partial && len(b.records) > 0
 	if !progresses || c.Last > r.Last {
 		return nil, fmt.Errorf("%w: the response ends at index %d, outside the requested range", model.ErrInvalid, c.Last)
 	}
-	low, high := r.After+1, c.Last
-	if b.partial {
-		high++
+	return b, nil
+}
+
+// decodeRecords adds the result of encodeRecords to an empty batch, and checks that the records belong to its range.
+func (a *Archive) decodeRecords(b batch, packed []byte) (*batch, error) {
+	a.noteBulkWork()
+	var wire wireRecords
+	if err := a.codec.unpackRow(packed, &wire); err != nil {
+		return nil, fmt.Errorf("decoding the records: %w", err)
 	}
+	low, high := b.After+1, b.touched().Last
+	b.records = make([]fsm.Record, 0, len(wire.Records))
 	for _, w := range wire.Records {
 		hasRow := w.Run != nil || w.Fire != nil || w.Audit != nil
 		hasNil := slices.Contains(w.Tasks, nil) || slices.Contains(w.Shards, nil)
 		if !hasRow || hasNil || w.Index < low || w.Index > high || w.Version < 0 || w.Version > len(wire.Versions) {
-			return nil, fmt.Errorf("%w: the response has an invalid record at index %d", model.ErrInvalid, w.Index)
+			return nil, fmt.Errorf("%w: the record at index %d is not valid", model.ErrInvalid, w.Index)
 		}
 		record := fsm.Record{Index: w.Index, Run: w.Run, Tasks: w.Tasks, Shards: w.Shards, Fire: w.Fire, Audit: w.Audit}
 		if w.Version > 0 {
@@ -193,5 +209,5 @@ func (a *Archive) batchOf(r model.LogRange, c *Chunk) (*batch, error) {
 		}
 		b.records, low = append(b.records, record), w.Index
 	}
-	return b, nil
+	return &b, nil
 }

@@ -100,6 +100,9 @@ func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
 			}
 		}
 	}
+	if len(peers) == len(asked) && ctx.Err() == nil {
+		a.noteLost(held)
+	}
 }
 
 func (a *Archive) peers() []Peer {
@@ -176,15 +179,20 @@ func (a *Archive) required() []gap {
 }
 
 // UnfilledUntil returns the time up to which records are missing that this server is trying to fetch, or 0.
-func (a *Archive) UnfilledUntil() (until model.Time) {
+func (a *Archive) UnfilledUntil() model.Time {
 	a.mu.Lock()
 	unfilled := a.fetches.unfilled
 	a.mu.Unlock()
-	if len(unfilled) == 0 {
+	return a.missingUntil(unfilled)
+}
+
+// missingUntil returns the time up to which required records of some ranges are missing, or 0.
+func (a *Archive) missingUntil(ranges []model.LogRange) (until model.Time) {
+	if len(ranges) == 0 {
 		return 0
 	}
 	for _, g := range a.required() {
-		if overlaps(unfilled, g.LogRange) {
+		if overlaps(ranges, g.LogRange) {
 			until = max(until, g.until)
 		}
 	}

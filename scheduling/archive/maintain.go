@@ -3,18 +3,14 @@ package archive
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"go.etcd.io/bbolt"
 
-	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -63,13 +59,8 @@ func (e expiry) with(r model.LogRange, until model.Time) expiry {
 
 // loadExpiry returns the saved expiry. Without it, the expired ranges are gaps until another server reports them.
 func (a *Archive) loadExpiry() (e expiry) {
-	path := filepath.Join(a.cfg.Dir, expiryFile)
-	data, err := os.ReadFile(path)
-	if err == nil {
-		err = json.Unmarshal(data, &e)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		a.cfg.Logger.Warn("cannot read which part of the archive has expired; asking the other servers", "file", path, "error", err)
+	if err := a.loadJSON(expiryFile, &e); err != nil {
+		a.cfg.Logger.Warn("cannot read which part of the archive has expired; asking the other servers", "file", filepath.Join(a.cfg.Dir, expiryFile), "error", err)
 		return expiry{}
 	}
 	return e
@@ -79,13 +70,9 @@ func (a *Archive) loadExpiry() (e expiry) {
 func (a *Archive) noteExpired(r model.LogRange, until model.Time) {
 	a.mu.Lock()
 	a.expired = a.expired.with(r, until)
-	data, _ := json.Marshal(a.expired) // it has only numbers and strings
+	expired := a.expired
 	a.mu.Unlock()
-	err := os.MkdirAll(a.cfg.Dir, 0o700)
-	if err == nil {
-		err = atomicfile.Write(filepath.Join(a.cfg.Dir, expiryFile), data, atomicfile.Options{Perm: 0o600, NoSync: a.cfg.NoSync, SingleWriter: true})
-	}
-	if err != nil {
+	if err := a.saveJSON(expiryFile, expired); err != nil {
 		a.cfg.Logger.Warn("cannot save which part of the archive has expired; it may be reported as a gap after a restart", "dir", a.cfg.Dir, "error", err)
 	}
 }
@@ -210,7 +197,11 @@ func (a *Archive) verify(ctx context.Context, f *file) {
 		for _, name := range bucketNames {
 			err = cmp.Or(err, eachWithPrefix(tx, name, nil, nil, func(_, _ []byte) bool {
 				keys++
-				return keys%1024 != 0 || ctx.Err() == nil
+				if keys%1024 != 0 {
+					return true
+				}
+				boltfile.ReleaseMapping(segments[i].path)
+				return ctx.Err() == nil
 			}))
 		}
 		if err == nil && ctx.Err() == nil && keys != m.Keys {

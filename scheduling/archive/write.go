@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,11 +29,7 @@ func (a *Archive) store(b *batch) error {
 	a.mu.Lock()
 	stored := append(rangesOf(a.currentLocked()), a.expired.Ranges...)
 	a.mu.Unlock()
-	missing := subtract([]model.LogRange{b.LogRange}, stored)
-	if b.partial && b.After == b.Last {
-		missing = []model.LogRange{b.LogRange}
-	}
-	for _, part := range missing {
+	for _, part := range subtract([]model.LogRange{b.touched()}, stored) {
 		for piece := range b.within(part).split() {
 			err := a.storePiece(piece)
 			if errors.Is(err, errDamaged) && piece.After == part.After {
@@ -46,14 +43,23 @@ func (a *Archive) store(b *batch) error {
 	return nil
 }
 
-// within returns the part of a batch that belongs to a part of its range.
+// touched returns the range of a batch, extended by the entry of which a partial batch has some records.
+func (b *batch) touched() model.LogRange {
+	r := b.LogRange
+	if b.partial {
+		r.Last++
+	}
+	return r
+}
+
+// within returns the part of a batch that belongs to a part of the range that it touches.
 func (b *batch) within(part model.LogRange) *batch {
 	after := func(index uint64) int {
 		return sort.Search(len(b.records), func(i int) bool { return b.records[i].Index > index })
 	}
 	inner := &batch{LogRange: part, at: b.at, records: b.records[after(part.After):after(part.Last)], continues: b.continues && part.After == b.After}
-	if part.Last == b.Last {
-		inner.records, inner.partial = b.records[after(part.After):], b.partial
+	if part.Last > b.Last {
+		inner.Last, inner.partial = b.Last, b.partial
 	}
 	return inner
 }
@@ -95,7 +101,7 @@ func (a *Archive) storePiece(b *batch) error {
 	if err := a.checkRoom(); err != nil {
 		return err
 	}
-	erasures := erasuresOf(a.cfg.Store.Settings())
+	erasures := indexErasures(slices.Concat(listOfErasures(a.cfg.Store.Settings()), a.otherErasures))
 	segments := a.current()
 	i := slices.IndexFunc(segments, func(s segment) bool { return s.Cluster == b.Cluster && s.Last == b.After && !a.isClosed(&s) })
 	if b.continues && (i < 0 || !segments[i].Partial) {
@@ -148,6 +154,7 @@ func (a *Archive) appendTo(s *segment, b *batch, erasures *erasures) error {
 			return s.db.Update(func(tx *bbolt.Tx) error { return cmp.Or(checkMeta(tx, &s.meta), w.commit(tx)) })
 		})
 		s.noteWritten()
+		boltfile.ReleaseMapping(s.path)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", s.path, err)

@@ -39,7 +39,7 @@ func mayHaveEnded(states []model.RunState) bool {
 // archiveHasReplacedRuns reports whether a backup was restored, and the archive has all the runs that this has removed.
 func (s *State) archiveHasReplacedRuns(jobs model.Selector) bool {
 	replacedFrom := max(s.losses().RestoredFrom, 1)
-	if s.losses().RestoredAt == 0 || s.archiveLostUntil() >= replacedFrom || s.Settings().Archive.LacksReplaced {
+	if s.losses().RestoredAt == 0 || max(s.archiveLostUntil(), s.losses().Moved) >= replacedFrom || s.Settings().Archive.LacksReplaced {
 		return false
 	}
 	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
@@ -56,7 +56,7 @@ func (s *State) archiveLostUntil() model.Time {
 		return math.MaxInt64
 	}
 	loss := s.archived().Loss()
-	return max(loss.Expired, loss.Gap, s.losses().Moved)
+	return max(loss.Expired, loss.Gap, s.losses().ArchiveLostUntil())
 }
 
 // lostUntil returns the times up to which the archive may lack runs and outcomes that a job has recorded as removed.
@@ -217,11 +217,11 @@ func (s *State) missingBesidesRestore(jobs model.Selector, r model.Range, remove
 }
 
 // losses returns the cluster's losses of history.
-func (s *State) losses() model.HistoryLosses {
+func (s *State) losses() *model.HistoryLosses {
 	if s.knownLosses == nil {
 		s.knownLosses = cmp.Or(s.Settings().Losses, &model.HistoryLosses{})
 	}
-	return *s.knownLosses
+	return s.knownLosses
 }
 
 func selectorOf(key model.JobKey) model.Selector {

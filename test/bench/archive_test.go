@@ -21,20 +21,12 @@ import (
 )
 
 // TestArchive: one server with 1,000 jobs, first without an archive, and then with a year of ten million scheduled runs
-// and their outcomes. The runs are copies of a real one. A restore makes room for their log indexes.
+// and their outcomes. The runs are copies of a real one.
 func TestArchive(t *testing.T) {
 	skipIfShort(t)
 	jobs, runs := size(1000, 20), size(10_000_000, 20_000)
-	c := current.start(t, cluster.Options{Nodes: 1})
+	c, past := startForPast(t, jobs)
 	n, client := c.Nodes[0], c.Client(0)
-	past := newPast(t, client, jobs)
-	backup := filepath.Join(t.TempDir(), "backup")
-	for _, args := range [][]string{{"backup", "save", backup}, {"backup", "restore", "--force", backup}} {
-		if r := c.CLI(n, args...); r.Code != 0 {
-			t.Fatalf("%+v", r)
-		}
-	}
-	n.Stop()
 	for range 3 {
 		current.recordTime(t, "empty archive: restart", restart(t, c, n))
 		current.record(t, "empty archive: private memory", privateAtRest(t, c.Nodes), mebibytes)
@@ -58,9 +50,26 @@ func TestArchive(t *testing.T) {
 	}
 }
 
+// startForPast returns a stopped server with some jobs. A restore has made room for the log indexes of their past.
+func startForPast(t *testing.T, jobs int, args ...string) (*cluster.Cluster, *past) {
+	c := current.start(t, cluster.Options{Nodes: 1, Args: args})
+	past := newPast(t, c.Client(0), jobs)
+	backup := filepath.Join(t.TempDir(), "backup")
+	for _, args := range [][]string{{"backup", "save", backup}, {"backup", "restore", "--force", backup}} {
+		if r := c.CLI(c.Nodes[0], args...); r.Code != 0 {
+			t.Fatalf("%+v", r)
+		}
+	}
+	past.index = 1 << 30
+	c.Nodes[0].Stop()
+	return c, past
+}
+
 // past makes up the records of a year.
 type past struct {
 	cluster string
+	// index is a log index that the cluster has reached.
+	index   uint64
 	jobs    []model.JobSpec
 	example api.Run
 	rng     *rand.Rand
@@ -113,6 +122,8 @@ func (p *past) write(t *testing.T, dir string, runs int) {
 			a.Sync()
 		}
 	}
+	part.After, part.Last = part.Last, p.index
+	a.Add(part, nil)
 	if err := a.Close(t.Context()); err != nil || a.Err() != nil {
 		t.Fatal(err, a.Err())
 	}

@@ -37,10 +37,7 @@ func prepareBackups(t *testing.T, b build, jobs int, file string) (turn func(int
 	const ticks = 20
 	c := b.start(t, cluster.Options{})
 	put(t, c.Client(0), specs(jobs, "idle", model.Schedule{Cron: "0 3 * * *"}, model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"}))
-	records := cluster.NewRecords(t).Unsynced()
-	sched := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: model.Duration(time.Second)}
-	put(t, c.Client(0), specs(ticks, "tick", sched, records.Task("t", 0, 0)))
-	lateness(t, records, ticks, time.Minute)
+	records := startTicks(t, c, ticks)
 	return func(int) {
 		first := time.Now()
 		for i, n := range []*cluster.Node{c.Leader(), c.Followers()[0]} {

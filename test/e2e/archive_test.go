@@ -204,22 +204,62 @@ func TestTheArchiveOutlivesItsCluster(t *testing.T) {
 	old.expect(0, "", "backup", "save", backup)
 	old.n.Kill()
 
-	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
-	if err := os.CopyFS(filepath.Join(c.Nodes[0].Dir, "history"), os.DirFS(filepath.Join(old.n.Dir, "history"))); err != nil {
-		t.Fatal(err)
-	}
-	for _, n := range c.Nodes {
-		n.Start()
-	}
-	c.WaitReady()
+	c := cluster.Start(t, cluster.Options{KeyFile: keyFile})
 	clusterOf(t, c)
-	p := past{t, c, c.Nodes[0]}
-	p.expect(0, "No runs match", "runs", "--since", "1d")
-	p.expect(0, "", "backup", "restore", backup)
+	p := past{t, c, c.Followers()[0]}
+	p.expect(0, "secrets +1\n.*archive +3 runs, .*archive period", "backup", "inspect", backup)
+	p.expect(2, "from another cluster", "backup", "restore", "--archive-only", backup)
+	p.expect(0, "^Restored 0 jobs and 3 runs", "backup", "restore", backup)
 	for _, n := range c.Nodes {
 		p.n = n
 		p.expect(0, "Archived", "status", id)
 		p.expect(0, "Archived", "status", queued)
 	}
+	p.expect(0, "^OK[^\n]*\n", "health")
+}
+
+func TestAScheduledBackupBringsBackTheArchive(t *testing.T) {
+	t.Parallel()
+	keyFile, dir := cluster.NewKeyFile(t), t.TempDir()
+	old, id := startWithPast(t, cluster.Options{Nodes: 1, KeyFile: keyFile})
+	old.n.Set(fmt.Sprintf("key_file = %q\nbackup {\n  dir = %q\n}\n", keyFile, dir))
+	old.n.Restart()
+	var backups, parts []string
+	cluster.Eventually(t, settleWithin, "a scheduled backup", func() error {
+		backups, _ = filepath.Glob(filepath.Join(dir, "*.backup")) // the patterns are valid
+		parts, _ = filepath.Glob(filepath.Join(dir, "*", "*.records"))
+		if len(backups) != 1 || len(parts) != 1 {
+			return fmt.Errorf("there are %q and %q", backups, parts)
+		}
+		return nil
+	})
+	old.expect(0, "archive +1 run, .*archive files +1 in", "backup", "inspect", backups[0])
+
+	if err := os.RemoveAll(filepath.Join(old.n.Dir, "history")); err != nil {
+		t.Fatal(err)
+	}
+	old.expect(1, "no server can fill.*--archive-only", "health")
+	old.expect(0, "may lack runs", "backup", "save", filepath.Join(t.TempDir(), "incomplete"))
+	old.expect(0, "^Added 1 run", "backup", "restore", "--archive-only", backups[0])
+	old.expect(0, "Archived", "status", id)
+	old.n.Kill()
+
+	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: keyFile})
+	clusterOf(t, c)
+	p, away := past{t, c, c.Nodes[0]}, filepath.Join(t.TempDir(), "away")
+	if err := os.Rename(parts[0], away); err != nil {
+		t.Fatal(err)
+	}
+	for _, command := range []string{"inspect", "restore"} {
+		p.expect(2, filepath.Base(parts[0])+" does not exist.*--partial", "backup", command, backups[0])
+	}
+	p.expect(0, "No jobs", "jobs")
+	p.expect(0, "Restored 1 job.*some archived runs are missing", "backup", "restore", "--partial", backups[0])
+	p.expect(0, "may be incomplete", "runs", "sync", "--since", "1d")
+	if err := os.Rename(away, parts[0]); err != nil {
+		t.Fatal(err)
+	}
+	p.expect(0, "^Added 1 run[^\n]*\n$", "backup", "restore", "--archive-only", backups[0])
+	p.expect(0, "Archived", "status", id)
 	p.expect(0, "^OK[^\n]*\n", "health")
 }

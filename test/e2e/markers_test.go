@@ -5,8 +5,8 @@ import (
 	"compress/gzip"
 	"crypto/tls"
 	"encoding/base64"
-	"encoding/binary"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -22,6 +22,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -384,22 +385,29 @@ func (s *markedScene) searchBackup() string {
 	return path
 }
 
-// unpackBackup returns the uncompressed content of a backup, whose layout fsm/backup.go describes.
+// unpackBackup returns the uncompressed state and archived records of a backup.
 func unpackBackup(t *testing.T, data []byte) []byte {
-	var blocks [][]byte
-	data = bytes.TrimPrefix(data, []byte("rota backup\n"))
-	for size := binary.BigEndian.Uint32(data); size > 0; size = binary.BigEndian.Uint32(data) {
-		blocks, data = append(blocks, data[4:4+size]), data[4+size:]
-	}
-	packed, err := gzip.NewReader(bytes.NewReader(slices.Concat(blocks[1:]...)))
+	whole, err := backup.NewReader(bytes.NewReader(data), backup.Parts{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	state, err := io.ReadAll(packed)
+	state, err := backup.NewDecoder(whole)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return state
+	packed, err := gzip.NewReader(state)
+	if err != nil {
+		t.Fatal(err)
+	}
+	content, err := io.ReadAll(packed)
+	err = errors.Join(err, whole.EachChunk(func(c *backup.Chunk) error {
+		content = append(content, zstdFramesIn(c.Records)...)
+		return nil
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
 }
 
 // getAsViewer returns the body of a response, whatever its status.

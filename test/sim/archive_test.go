@@ -113,7 +113,7 @@ func TestTheArchiveSurvivesTheFaultsOfOneServer(t *testing.T) {
 	})
 }
 
-func TestAGapThatNoServerCanFillIsALoss(t *testing.T) {
+func TestAGapThatNoServerCanFillDegradesHealth(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		c := clusterWithPast(t)
@@ -126,13 +126,10 @@ func TestAGapThatNoServerCanFillIsALoss(t *testing.T) {
 		for _, n := range c.nodes {
 			n.Start()
 		}
-		c.Wait("the gap degrades the health", 2*time.Minute, func() bool {
-			if c.Leader() == nil {
-				return false
-			}
-			p := c.problem(model.NodeErrorArchiveGap)
-			return p != nil && p.Severity == model.SeverityDegraded
-		})
+		c.Wait("the gap is reported", 2*time.Minute, func() bool { return c.Leader() != nil && c.problem(model.NodeErrorArchiveLoss) != nil })
+		if p := c.problem(model.NodeErrorArchiveLoss); p.Severity != model.SeverityDegraded {
+			t.Errorf("the problem is %+v", p)
+		}
 		c.Run(2 * time.Minute)
 		for _, n := range c.nodes {
 			if missing, err := c.archiveOf(n); err != nil || missing == nil || missing.Reason != api.IncompleteGap {

@@ -16,10 +16,10 @@ const (
 	RestorePath = BackupPath + "/restore"
 )
 
-// restoreTimeout bounds a restore, the sending included.
-const restoreTimeout = time.Hour
+// restoreTimeout bounds a restore, including the upload of an archive of many gigabytes.
+const restoreTimeout = 12 * time.Hour
 
-// Backup returns the state of the cluster as a stream, which the caller must close. Use fsm.VerifyBackup to check
+// Backup returns the state and the archive of the cluster as a stream, which the caller must close. Use fsm.VerifyBackup to check
 // that the backup is complete. If stale is true, the agent returns its own replica, which works without a leader.
 func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) {
 	resp, err := c.send(ctx, request{method: http.MethodGet, path: BackupPath, query: queryOf("stale", ifTrue(stale))})
@@ -34,7 +34,8 @@ func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) 
 func (c *Client) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, error) {
 	r := request{method: http.MethodPost, path: RestorePath, stream: backup, wait: restoreTimeout}
 	r.header = http.Header{"Content-Type": {"application/octet-stream"}}
-	r.query = queryOf("force", ifTrue(opt.Force), "no_history", ifTrue(opt.NoHistory), "catch_up", ifTrue(opt.CatchUp))
+	r.query = queryOf("force", ifTrue(opt.Force), "no_history", ifTrue(opt.NoHistory), "catch_up", ifTrue(opt.CatchUp),
+		"partial", ifTrue(opt.Partial), "archive_only", ifTrue(opt.ArchiveOnly))
 	result, err := write[model.RestoreResult](ctx, c, r)
 	if err != nil {
 		return result, fmt.Errorf("restoring: %w", err)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -25,11 +26,12 @@ type fakeBackups struct {
 	size  int64
 }
 
-func (b *fakeBackups) Backup(_ context.Context, stale bool) (*fsm.View, model.BackupHeader, error) {
+func (b *fakeBackups) Backup(_ context.Context, stale bool) (uint64, func(context.Context, io.Writer) error, error) {
 	if !stale {
-		return nil, model.BackupHeader{}, transport.ErrNoLeader
+		return 0, nil, transport.ErrNoLeader
 	}
-	return b.store.Read(), model.BackupHeader{Node: "n1"}, nil
+	v := b.store.Read()
+	return v.Index(), func(_ context.Context, w io.Writer) error { return v.WriteBackup(w, model.BackupHeader{Node: "n1"}) }, nil
 }
 
 func (b *fakeBackups) Restore(_ context.Context, r io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error) {
@@ -54,7 +56,7 @@ func TestBackupRoutes(t *testing.T) {
 	w.putJob(spec("a"), 0)
 	wantError(t, w.call("GET", api.BackupPath, nil), 503, api.CodeNoLeader, "rota backup save --stale", "rota recover")
 	rec := w.call("GET", api.BackupPath+"?stale", nil)
-	info, err := fsm.InspectBackup(bytes.NewReader(rec.Body.Bytes()))
+	info, err := fsm.InspectBackup(bytes.NewReader(rec.Body.Bytes()), backup.Parts{})
 	if err != nil || info.Jobs != 1 || rec.Header().Get(api.HeaderIndex) != fmt.Sprint(info.Index) {
 		t.Fatalf("%+v, %v, %v", info, err, rec.Header())
 	}
@@ -98,13 +100,8 @@ func TestLargeRestore(t *testing.T) {
 func TestBackupBreaksOff(t *testing.T) {
 	w := newWorld(t)
 	w.putJob(spec("a"), 0)
-	b := &fakeBackups{store: w.store}
-	v, header, err := b.Backup(t.Context(), true)
-	if err != nil {
-		t.Fatal(err)
-	}
 	var whole bytes.Buffer
-	if err := v.WriteBackup(&whole, header); err != nil {
+	if err := w.store.Read().WriteBackup(&whole, model.BackupHeader{}); err != nil {
 		t.Fatal(err)
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -123,7 +120,7 @@ func TestBackupBreaksOff(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stream.Close()
-	if _, err := fsm.InspectBackup(stream); err == nil || !errors.Is(err, fsm.ErrBackupCut) {
+	if _, err := fsm.InspectBackup(stream, backup.Parts{}); err == nil || !errors.Is(err, backup.ErrTruncated) {
 		t.Errorf("error %v", err)
 	}
 }

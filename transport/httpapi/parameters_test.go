@@ -72,6 +72,8 @@ func TestOtherParameters(t *testing.T) {
 func TestWritesGetNoNewQueryParameters(t *testing.T) {
 	released := strings.Fields("namespace wait dry_run job label q from to reason parallel again with_body force no_history catch_up " +
 		"shadow failed binding for pause_reason undone node")
+	// These concern a backup with an archive, and the previous release refuses such a body.
+	released = append(released, "partial", "archive_only")
 	for _, r := range newWorld(t).api.table() {
 		for _, name := range queryOf(r.about.parameters) {
 			if r.method != "GET" && !slices.Contains(released, name) {

@@ -291,9 +291,9 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/autoscale/plan", auth.Admins, p.Write(a.cluster.PlanAutoscale),
 			about{"Get the decision that the autoscaler would make now. Nothing is changed", "", optional[model.Autoscale](), jsonBody[api.ScalePlan]()}},
 		{"GET", api.BackupPath, auth.Admins, a.cluster.GetBackup,
-			about{"Back up the state of the cluster", "stale", none(), raw(cluster.BackupMedia)}},
+			about{"Back up the state and the archive of the cluster", "stale", none(), raw(cluster.BackupMedia)}},
 		{"POST", api.RestorePath, auth.Admins, p.Write(a.cluster.Restore),
-			about{"Replace the state of the cluster with a backup", "force no_history catch_up", raw(cluster.BackupMedia), jsonBody[model.RestoreResult]()}},
+			about{"Replace the state of the cluster with a backup", "force no_history catch_up partial archive_only", raw(cluster.BackupMedia), jsonBody[model.RestoreResult]()}},
 
 		{"GET", "/v1/secure", auth.Viewers, a.security.GetSecurity,
 			about{"Get the security status of the cluster", "", none(), jsonBody[api.Security]()}},

@@ -3,11 +3,14 @@ package agent
 import (
 	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/restore"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 )
 
 // pathIndex is where the leader responds with its log index, once it has made sure that it still leads.
@@ -17,12 +20,35 @@ const pathIndex = "/v1/internal/index"
 type backups struct {
 	*cluster
 	*restore.Restorer
+	archive *archive.Archive
 	version string // of this program
 }
 
-// Backup returns a state to back up. This node reads it, whichever leads: that costs the
-// leader, which has fires to decide, next to nothing.
-func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, model.BackupHeader, error) {
+// Backup implements httpapi.Backups.
+func (b *backups) Backup(ctx context.Context, stale bool) (index uint64, write func(context.Context, io.Writer) error, err error) {
+	v, header, err := b.state(ctx, stale)
+	if err != nil {
+		return 0, nil, err
+	}
+	return v.Index(), func(ctx context.Context, w io.Writer) error {
+		snapshot := b.archive.Snapshot(v)
+		out, err := backup.NewWriter(w, fsm.BackupHeader(v, header), snapshot.Describe())
+		if err == nil {
+			err = v.WriteBackup(out, header)
+		}
+		v = nil // the archive can take minutes, during which an old state would only take memory
+		if err == nil {
+			err = snapshot.EachChunk(ctx, out.Add)
+		}
+		if err != nil {
+			return err
+		}
+		return out.Close()
+	}, nil
+}
+
+// state returns a state to back up. It is this node's replica, so a backup costs the leader almost nothing.
+func (b *backups) state(ctx context.Context, stale bool) (*fsm.View, model.BackupHeader, error) {
 	if !stale {
 		index, err := b.freshIndex(ctx)
 		if err == nil {
@@ -35,7 +61,6 @@ func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, model.Back
 	v := b.store.Read()
 	// The time comes after the state: what is due later had surely not started in it.
 	header := model.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}
-	b.store.SyncArchive() // a copy of this server's archive must have the runs that the backup lacks
 	return v, header, nil
 }
 

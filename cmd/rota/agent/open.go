@@ -146,14 +146,14 @@ func (a *Agent) makeParts() {
 		NodeID: a.self.ID, Region: a.self.Region, Store: a.store, Raft: a.raft, Now: a.clock.Now, Ready: a.leases.Ready, Propose: a.propose, Pace: a.pace, Logger: a.logger,
 		Successors: func() []membership.Successor { return a.reconciler.Successors() },
 	})
-	a.backups = &backups{cluster: a.cluster, version: a.seams.Build.Version, Restorer: restore.New(restore.Config{
+	a.backups = &backups{cluster: a.cluster, archive: a.history.Archive, version: a.seams.Build.Version, Restorer: restore.New(restore.Config{
 		NodeID: a.self.ID, Store: a.store, Now: a.clock.Now, Proposer: a.proposer, MayWrite: a.formats.MayWrite, OpensPin: a.security.OpensPin,
-		IsLeader: a.raft.IsLeader, Term: a.term.Load, Logger: a.logger,
+		Archive: a.history.Archive, IsLeader: a.raft.IsLeader, Term: a.term.Load, Logger: a.logger,
 	})}
 	a.autoBackup = autobackup.New(autobackup.Config{
-		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.ClusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
+		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.ClusterID, CaughtUp: a.CaughtUp, Archive: a.history.Archive, Logger: a.logger,
 		Now:   func() time.Time { return a.clock.Now().Time() },
-		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
+		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.state(ctx, false) },
 	})
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 	a.nodes.asLeader = &noderequests.Handler{

@@ -92,18 +92,11 @@ func (h *Health) addNodeErrors(c *collector, wanted func(*model.NodeError) bool)
 	}
 	for _, e := range all {
 		severity := model.SeverityDegraded
-		if e.Kind == model.NodeErrorArchiveGap && !h.isRecentLoss(e) {
+		if e.Kind == model.NodeErrorArchiveGap {
 			severity = model.SeverityWarning
 		}
 		c.add(severity, func() api.Problem { return h.describeNodeError(e) })
 	}
-}
-
-// isRecentLoss reports whether a gap in the archive is recent, and no server that responds could fill it.
-func (h *Health) isRecentLoss(gap *sharedError) bool {
-	return h.Now.Sub(gap.Since) < model.LossReportedFor && !slices.ContainsFunc(h.Nodes, func(n api.Node) bool {
-		return !n.Worker && n.Health == string(model.HealthOK) && !slices.Contains(gap.nodes, n.Name)
-	})
 }
 
 func (h *Health) describeNodeError(e *sharedError) api.Problem {

@@ -317,18 +317,6 @@ func TestErrorsOfNodesAreProblems(t *testing.T) {
 	c.wantWhy("ingest", "Problem: job ingest on node n1: permission denied; this also fails on n2.\nTo fix it: allow it")
 }
 
-func TestAGapInTheArchiveOfEveryServerIsALoss(t *testing.T) {
-	c := newClinic(t)
-	c.findings.Errors = []model.NodeError{{Kind: model.NodeErrorArchiveGap, Since: c.now, Text: "the archive has a gap", Fix: "wait"}}
-	c.want(0, "degraded archive_gap archive_gap")
-	c.want(model.Duration(model.LossReportedFor), "warning archive_gap archive_gap")
-
-	h := Health{Nodes: []api.Node{{Node: model.Node{Name: "n1"}, Health: string(model.HealthOK)}, {Node: model.Node{Name: "n2"}, Health: string(model.HealthOK)}}}
-	if h.isRecentLoss(&sharedError{nodes: []string{"n1"}}) {
-		t.Error("a gap that another server can fill counts as a loss")
-	}
-}
-
 func TestARunIsBlockedOnlyWithoutProgress(t *testing.T) {
 	c := newClinic(t)
 	c.job("graph", func(s *model.JobSpec, _ *model.Task) {

@@ -2,8 +2,8 @@ package autobackup
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"os"
 	"strings"
@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -36,9 +37,12 @@ type Writer struct {
 	series  backupfile.Series // Run adds the cluster
 	cluster func() string     // UUID; empty as long as none is known
 	now     func() time.Time
-	write   func(ctx context.Context, w io.Writer) error
+	state   func(ctx context.Context) (*fsm.View, model.BackupHeader, error)
+	archive *archive.Archive
 	ready   func() bool
 	logger  *slog.Logger
+	// verified counts the parts that have been read, so that the next backup reads the following ones.
+	verified int
 
 	mu       sync.Mutex
 	last     time.Time // of the newest good one
@@ -56,24 +60,16 @@ type Config struct {
 	// CaughtUp reports whether this node's replica is up to date.
 	CaughtUp func() bool
 	// State returns the newest state of the cluster and the header for its backup.
-	State  func(ctx context.Context) (*fsm.View, model.BackupHeader, error)
-	Logger *slog.Logger
+	State   func(ctx context.Context) (*fsm.View, model.BackupHeader, error)
+	Archive *archive.Archive
+	Logger  *slog.Logger
 }
 
 // New returns a Writer. The caller must call Run.
 func New(cfg Config) *Writer {
 	return &Writer{
 		cfg: cfg.Settings, series: backupfile.Series{Dir: cfg.Settings.Dir, Node: cfg.NodeName}, cluster: cfg.ClusterID,
-		now: cfg.Now, ready: cfg.CaughtUp, logger: cfg.Logger,
-		write: func(ctx context.Context, w io.Writer) error {
-			fresh, cancel := context.WithTimeout(ctx, backupFresh)
-			defer cancel()
-			v, header, err := cfg.State(fresh)
-			if err != nil {
-				return err
-			}
-			return v.WriteBackup(w, header)
-		},
+		now: cfg.Now, ready: cfg.CaughtUp, state: cfg.State, archive: cfg.Archive, logger: cfg.Logger,
 	}
 }
 
@@ -133,10 +129,8 @@ func (b *Writer) once(ctx context.Context) error {
 	if err != nil {
 		err = fmt.Errorf("create the directory for backups: %w", err)
 	} else {
-		_, err = backupfile.Write(b.series.Path(at), func(w io.Writer) error { return b.write(ctx, w) })
-	}
-	if err == nil {
-		err = b.series.Prune(b.cfg.Keep, b.now())
+		err = b.writeBackup(ctx, at)
+		err = errors.Join(err, b.series.Prune(b.cfg.Keep, b.now()), b.pruneParts())
 	}
 	if ctx.Err() != nil {
 		return err // the agent is stopping, which is no fault of the backup's

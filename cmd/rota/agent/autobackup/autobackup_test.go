@@ -1,9 +1,10 @@
 package autobackup
 
 import (
+	"bytes"
 	"context"
 	"errors"
-	"io"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -16,33 +17,40 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metricstest"
-	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 )
 
 // safe is a node that backs up to a folder, in virtual time.
 type safe struct {
 	*Writer
-	tries atomic.Int32
-	fails atomic.Bool
-	log   strings.Builder
+	source *fsmtest.State
+	tries  atomic.Int32
+	fails  atomic.Bool
+	log    strings.Builder
 }
 
-func newSafe(dir string) *safe {
-	s := &safe{}
-	s.Writer = &Writer{
-		cfg:    config.BackupConfig{Every: time.Hour, Keep: 3, Dir: dir},
-		series: backupfile.Series{Dir: dir, Node: "n1"}, cluster: func() string { return "5eed0001-0000-8000-8000-000000000000" }, now: time.Now, ready: func() bool { return true },
-		logger: slog.New(slog.NewTextHandler(&s.log, nil)),
-		write: func(_ context.Context, w io.Writer) error {
+func newSafe(t *testing.T, dir string) *safe {
+	s := &safe{source: fsmtest.New(t)}
+	history := archive.Open(archive.Config{
+		Dir: t.TempDir(), Store: s.source.Store, Now: func() model.Time { return model.At(time.Now()) }, Logger: slog.New(slog.DiscardHandler), NoSync: true,
+	})
+	t.Cleanup(func() { _ = history.Close(context.Background()) })
+	s.Writer = New(Config{
+		Settings: config.BackupConfig{Every: time.Hour, Keep: 3, Dir: dir}, NodeName: "n1", Now: time.Now, Archive: history,
+		ClusterID: func() string { return "5eed0001-0000-8000-8000-000000000000" }, CaughtUp: func() bool { return true },
+		Logger: slog.New(slog.NewTextHandler(&s.log, nil)),
+		State: func(context.Context) (*fsm.View, model.BackupHeader, error) {
 			s.tries.Add(1)
 			if s.fails.Load() {
-				return errors.New("the cluster has no leader")
+				return nil, model.BackupHeader{}, errors.New("the cluster has no leader")
 			}
-			return fsm.NewStore(func(error) {}).Read().WriteBackup(w, model.BackupHeader{})
+			return s.source.Store.Read(), model.BackupHeader{}, nil
 		},
-	}
+	})
 	return s
 }
 
@@ -59,9 +67,9 @@ func (s *safe) live(t *testing.T, d time.Duration) {
 func TestAutoBackup(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "backups")
 	synctest.Test(t, func(t *testing.T) {
-		s := newSafe(dir)
+		s := newSafe(t, dir)
 		s.live(t, 10*time.Minute)
-		s = newSafe(dir)
+		s = newSafe(t, dir)
 		s.live(t, 10*time.Minute)
 		if n := s.tries.Load(); n != 0 {
 			t.Errorf("a restart wrote %d more backups", n)
@@ -96,13 +104,13 @@ func TestAutoBackup(t *testing.T) {
 func TestAutoBackupOfANewCluster(t *testing.T) {
 	dir := t.TempDir()
 	synctest.Test(t, func(t *testing.T) {
-		old := newSafe(dir)
+		old := newSafe(t, dir)
 		old.live(t, 5*time.Hour+10*time.Minute) // the last one is fresh
 		before, err := old.series.Times(time.Now())
 		if err != nil || len(before) != 3 {
 			t.Fatal(before, err)
 		}
-		s := newSafe(dir)
+		s := newSafe(t, dir)
 		cluster := ""
 		s.cluster = func() string { return cluster }
 		s.live(t, 10*time.Minute)
@@ -117,6 +125,79 @@ func TestAutoBackupOfANewCluster(t *testing.T) {
 		s.live(t, 5*time.Hour)
 		if after, err := old.series.Times(time.Now()); err != nil || !slices.Equal(before, after) {
 			t.Errorf("of the old cluster there were %v, are %v, %v", before, after, err)
+		}
+	})
+}
+
+// archiveMore moves another run into the archive.
+func (s *safe) archiveMore() {
+	after := s.source.Store.Index()
+	s.source.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
+	index := s.source.Store.Index()
+	run := &model.Run{ID: fmt.Sprint("R", index), Namespace: "default", Job: "a", State: model.RunSucceeded, CreateIndex: index}
+	s.archive.Add(model.LogRange{Cluster: "c", After: after, Last: index}, []fsm.Record{{Index: index, Run: run}})
+}
+
+// wantRuns checks the number of archived runs in the newest backup, and returns the files that all backups need.
+func (s *safe) wantRuns(t *testing.T, want int) (parts []string) {
+	t.Helper()
+	times, _ := s.series.Times(time.Now())
+	data, _ := os.ReadFile(s.series.Path(times[len(times)-1]))
+	info, err := fsm.InspectBackup(bytes.NewReader(data), backup.Parts{Dir: os.DirFS(s.series.Dir)})
+	if err != nil || info.Archive.Runs != want || info.Archive.GapUntil != 0 || s.Problem() != "" {
+		t.Fatalf("backup %+v, error %v, problem %q", info, err, s.Problem())
+	}
+	parts, _ = filepath.Glob(filepath.Join(s.series.Dir, s.series.PartsDir(), "*"))
+	return parts
+}
+
+func TestADamagedPartIsWrittenAgain(t *testing.T) {
+	for name, damage := range map[string]func(path string) error{
+		"deleted":   os.Remove,
+		"truncated": func(path string) error { return os.Truncate(path, 10) },
+		"changed": func(path string) error {
+			data, err := os.ReadFile(path)
+			data[20]++
+			return errors.Join(err, os.WriteFile(path, data, 0o600))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s := newSafe(t, t.TempDir())
+				s.source.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
+				s.source.Store.SetArchiver(nil)
+				s.archiveMore()
+				s.live(t, 10*time.Minute)
+				s.archiveMore()
+				s.live(t, time.Hour)
+				parts := s.wantRuns(t, 2)
+				if len(parts) != 1 || damage(parts[0]) != nil {
+					t.Fatalf("parts: %v", parts)
+				}
+				s.live(t, time.Hour)
+				s.wantRuns(t, 2)
+				s.live(t, 3*time.Hour)
+				if left := s.wantRuns(t, 2); len(left) != 1 || left[0] == parts[0] {
+					t.Errorf("after the older backups were removed, there are %v", left)
+				}
+			})
+		})
+	}
+}
+
+func TestTheStateIsSavedIfTheArchiveCannotBe(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSafe(t, t.TempDir())
+		s.source.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
+		s.source.Store.SetArchiver(nil)
+		s.archiveMore()
+		s.series.Cluster = s.cluster()
+		if err := os.WriteFile(filepath.Join(s.series.Dir, s.series.PartsDir()), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		s.live(t, 10*time.Minute)
+		if times, _ := s.series.Times(time.Now()); len(times) != 1 || !strings.Contains(s.Problem(), "lacks archived runs") {
+			t.Errorf("backups %v, problem %q", times, s.Problem())
 		}
 	})
 }

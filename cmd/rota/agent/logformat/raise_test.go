@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -78,7 +79,7 @@ func (l *leader) expect(format, backups int) {
 	for _, path := range files {
 		f, err := os.Open(path)
 		l.must(err)
-		info, err := fsm.InspectBackup(f)
+		info, err := fsm.InspectBackup(f, backup.Parts{})
 		l.must(f.Close())
 		if l.must(err); info.Format != previous {
 			l.t.Errorf("the backup has format %d, want %d", info.Format, previous)

@@ -11,8 +11,11 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/raftnode/proposer"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
@@ -35,6 +38,7 @@ var errRestoring = fmt.Errorf("%w: another restore is in progress: wait until it
 type Config struct {
 	NodeID   string
 	Store    *fsm.Store
+	Archive  *archive.Archive
 	Now      func() model.Time
 	Proposer *proposer.Proposer
 	// MayWrite refuses a command that some member could not apply.
@@ -57,9 +61,9 @@ type Restorer struct {
 // New returns a Restorer.
 func New(cfg Config) *Restorer { return &Restorer{cfg: cfg} }
 
-// Restore replaces the state of the cluster by a backup. The leader tries it first; then
-// the backup goes through the log in pieces, and one last entry has each node restore it.
-func (b *Restorer) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error) {
+// Restore replaces the state of the cluster with a backup. The leader first tries the state, and then stores the archived
+// records. Only then does the state go through the log in pieces, and one last entry makes each server restore it.
+func (b *Restorer) Restore(ctx context.Context, r io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error) {
 	if !b.restores.TryLock() {
 		return nil, 0, errRestoring
 	}
@@ -67,25 +71,47 @@ func (b *Restorer) Restore(ctx context.Context, backup io.Reader, opt model.Rest
 	if err := b.cfg.MayWrite(model.OpRestoreBackup, nil); err != nil {
 		return nil, 0, err
 	}
-	pieces, err := piecesOf(backup)
+	from, err := backup.NewReader(r, backup.Parts{Optional: opt.Partial || opt.NoHistory})
 	if err != nil {
 		return nil, 0, err
 	}
+	if opt.ArchiveOnly {
+		return b.restoreArchiveOnly(ctx, from, opt)
+	}
+	pieces, err := piecesOf(from)
+	if err != nil {
+		return nil, 0, err
+	}
+	tried, err := b.cfg.Store.TryRestore(b.cfg.Now(), opt, pieces.reader())
+	if err != nil {
+		return nil, 0, err
+	}
+	withdraw, err := b.restoreArchive(ctx, from, opt, tried)
+	if err != nil {
+		return nil, 0, err
+	}
+	hasArchive := from.Archive != nil && !opt.NoHistory && !tried.ArchiveIncomplete && b.cfg.Store.Settings().Supports(model.FeatureRestoredArchive)
+	result, index, err := b.restoreState(ctx, pieces, fsm.RestoreBackup{Pin: b.cfg.OpensPin(&tried.Backup), HasArchive: hasArchive, RestoreOptions: opt})
+	if err != nil {
+		if !errors.Is(err, model.ErrUnknownFate) {
+			withdraw()
+		}
+		return nil, 0, err
+	}
+	result.ArchivedRuns, result.ArchiveIncomplete = tried.ArchivedRuns, tried.ArchiveIncomplete
+	return result, index, nil
+}
+
+// restoreState writes the pieces of a state to the log, followed by the command, which it completes.
+func (b *Restorer) restoreState(ctx context.Context, all pieces, cmd fsm.RestoreBackup) (*model.RestoreResult, uint64, error) {
 	clock := b.cfg.Store.Clock()
-	now := b.cfg.Now()
-	tried, err := b.cfg.Store.TryRestore(now, opt, pieces.reader())
-	if err != nil {
+	cmd.At, cmd.Pieces = b.cfg.Now(), len(all)
+	cmd.ID = b.cfg.NodeID + "/" + cmd.At.String()
+	defer b.DropStaged(context.WithoutCancel(ctx)) // after a failure, the pieces must not stay in the servers' memory
+	if err := b.stage(ctx, cmd.ID, all); err != nil {
 		return nil, 0, err
 	}
-	// Whatever goes wrong from here on, nothing of it stays in the nodes' memory.
-	defer b.DropStaged(context.WithoutCancel(ctx))
-	id := b.cfg.NodeID + "/" + now.String()
-	if err := b.stage(ctx, id, pieces); err != nil {
-		return nil, 0, err
-	}
-	last := fsm.EncodeBy(httpapi.ActorOf(ctx), model.OpRestoreBackup, fsm.RestoreBackup{
-		At: now, ID: id, Pieces: len(pieces), Pin: b.cfg.OpensPin(&tried.Backup), RestoreOptions: opt,
-	})
+	last := fsm.EncodeBy(httpapi.ActorOf(ctx), model.OpRestoreBackup, cmd)
 	fsm.Stamp(last, clock)
 	return b.restoreStaged(ctx, last)
 }
@@ -95,7 +121,7 @@ type pieces [][]byte
 
 func piecesOf(r io.Reader) (pieces, error) {
 	var all pieces
-	for {
+	for len(all) <= fsm.MaxStateBytes/fsm.MaxStagedPiece {
 		piece := make([]byte, fsm.MaxStagedPiece)
 		n, err := io.ReadFull(r, piece)
 		if n > 0 {
@@ -108,6 +134,7 @@ func piecesOf(r io.Reader) (pieces, error) {
 			return nil, err
 		}
 	}
+	return nil, fmt.Errorf("%w: the compressed state of the backup exceeds %s", model.ErrTooLarge, input.RoundedSize(fsm.MaxStateBytes))
 }
 
 func (p pieces) reader() io.Reader {

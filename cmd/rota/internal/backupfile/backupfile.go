@@ -32,7 +32,7 @@ func Write(path string, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 
 // fill writes a backup to f, then reads it back and verifies it.
 func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
-	if err := write(f); err != nil {
+	if err := write(atomicfile.NewPacedWriter(f)); err != nil {
 		return nil, err
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {

@@ -34,15 +34,23 @@ func (s Series) start() string {
 	return prefix + s.Node + "-" + s.Cluster[:min(clusterLength, len(s.Cluster))] + "-"
 }
 
+// PartsDir returns the name of the directory, within Dir, for the archived records of the series.
+func (s Series) PartsDir() string { return s.start() + "archive" }
+
 // Path returns the name of the backup of a time.
 func (s Series) Path(at time.Time) string {
 	return filepath.Join(s.Dir, s.start()+at.UTC().Format(stamp)+suffix)
 }
 
-// Times returns when the backups that are there were made, the oldest first. A folder that
-// does not exist has none. Those that are later than now are of a clock that was wrong: they
-// do not count, or nothing would be written until then.
+// Times is like AllTimes, but omits times after now. They come from a wrong clock, and would otherwise prevent backups
+// until then.
 func (s Series) Times(now time.Time) ([]time.Time, error) {
+	times, err := s.AllTimes()
+	return slices.DeleteFunc(times, func(at time.Time) bool { return at.After(now) }), err
+}
+
+// AllTimes returns the times of the existing backups, oldest first. A directory that does not exist has none.
+func (s Series) AllTimes() ([]time.Time, error) {
 	entries, err := os.ReadDir(s.Dir)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -52,7 +60,7 @@ func (s Series) Times(now time.Time) ([]time.Time, error) {
 	}
 	var times []time.Time
 	for _, e := range entries {
-		if at, ok := s.timeOf(e.Name()); ok && e.Type().IsRegular() && !at.After(now) {
+		if at, ok := s.timeOf(e.Name()); ok && e.Type().IsRegular() {
 			times = append(times, at)
 		}
 	}

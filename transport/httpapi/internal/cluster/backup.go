@@ -7,7 +7,6 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -22,10 +21,10 @@ const BackupMedia = "application/octet-stream"
 // Backups is what the node does for backups. Its methods are called from any number of
 // goroutines.
 type Backups interface {
-	// Backup returns a state that shows every write that was acknowledged before the call,
-	// and what to say of it. If stale it is what this node has, whatever the others do. An
-	// error wraps transport.ErrNoLeader or ctx's.
-	Backup(ctx context.Context, stale bool) (*fsm.View, model.BackupHeader, error)
+	// Backup chooses a state that has every write that was acknowledged before the call, or this node's own state if stale
+	// is true. It returns the state's index, and a function that writes its backup once. An error wraps
+	// transport.ErrNoLeader or the error of ctx.
+	Backup(ctx context.Context, stale bool) (index uint64, write func(context.Context, io.Writer) error, err error)
 	// Restore is called on the leader. It returns what was done and the index from which on a
 	// replica shows it. An error wraps a refusal of fsm, or one of transport's about the
 	// leader.
@@ -56,21 +55,21 @@ func (a *API) GetBackup(w http.ResponseWriter, r *http.Request) error {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), a.Limits.Propose)
 	defer cancel()
-	v, header, err := a.Backups.Backup(ctx, stale)
+	index, write, err := a.Backups.Backup(ctx, stale)
 	if errors.Is(err, transport.ErrNoLeader) {
 		return fmt.Errorf("%w: %w", respond.ErrNoSave, err)
 	}
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, v.Index())
+	respond.SetIndex(w, index)
 	w.Header().Set("Content-Type", BackupMedia)
 	w.Header().Set("Cache-Control", "no-store")
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	if err := v.WriteBackup(w, header); err != nil {
-		a.Logger.Debug("the download of a backup was interrupted", "error", err)
+	if err := write(r.Context(), w); err != nil {
+		a.Logger.Warn("a backup could not be sent to its end; save it again", "error", err)
 		pipeline.Cut(r)
 	}
 	return nil
@@ -82,7 +81,8 @@ func (a *API) Restore(w http.ResponseWriter, r *http.Request) error {
 		return respond.NoSuchPath(w, r)
 	}
 	var opt model.RestoreOptions
-	for name, flag := range map[string]*bool{"force": &opt.Force, "no_history": &opt.NoHistory, "catch_up": &opt.CatchUp} {
+	flags := map[string]*bool{"force": &opt.Force, "no_history": &opt.NoHistory, "catch_up": &opt.CatchUp, "partial": &opt.Partial, "archive_only": &opt.ArchiveOnly}
+	for name, flag := range flags {
 		var err error
 		if *flag, err = decode.FlagOf(r.URL.Query(), name); err != nil {
 			return err

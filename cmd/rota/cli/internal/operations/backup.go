@@ -1,13 +1,13 @@
 package operations
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path"
+	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/backup"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -38,11 +39,11 @@ func backupSaveCommand(a *app.App) *cobra.Command {
 	var stale bool
 	cmd := &cobra.Command{
 		Use:   "save FILE",
-		Short: "Save the state of the cluster to a file",
-		Long: `Save the state of the cluster to a file, or to standard output if FILE is "-". The backup
-includes every change that was acknowledged before the command started. The cluster keeps
-running. The file gets its final name only when it is complete and flushed to disk, and replaces
-any existing file.
+		Short: "Save the state and the archive of the cluster to a file",
+		Long: `Save the state of the cluster and its archive of past runs to a file, or to standard output if
+FILE is "-". The backup includes every change that was acknowledged before the command started.
+The cluster keeps running. The file gets its final name only when it is complete and flushed to
+disk, and replaces any existing file.
 
 --stale saves the state of the agent at --addr, and works without a leader. Use it to save the
 state of a surviving node after most nodes have been lost.`,
@@ -63,16 +64,22 @@ state of a surviving node after most nodes have been lost.`,
 				if err != nil {
 					return fmt.Errorf("the backup on standard output is incomplete: %w", err)
 				}
+				app.Warn(cmd.ErrOrStderr(), gapWarnings(a, info))
 				_, err = fmt.Fprintln(cmd.ErrOrStderr(), savedLine("standard output", info))
 				return err
 			}
 			info, err := backupfile.Write(args[0], func(w io.Writer) error {
-				_, err := io.Copy(w, stream)
+				progress, stop := app.StartProgress(cmd, "Receiving the backup")
+				defer stop()
+				_, err := io.Copy(w, &progressReader{Reader: stream, report: func(n int64, _ bool) {
+					progress.Set("Receiving the backup: %s", input.RoundedSize(n))
+				}})
 				return err
 			})
 			if err != nil {
 				return err
 			}
+			app.Warn(cmd.ErrOrStderr(), gapWarnings(a, info))
 			return a.Say(cmd, info, "%s", savedLine(args[0], info))
 		}),
 	}
@@ -85,7 +92,34 @@ func savedLine(to string, info *fsm.BackupInfo) string {
 		return fmt.Sprintf("Saved the backup to %s: %s, as of log index %d. Its checksum is correct; inspecting or restoring it requires rota %s or later.",
 			to, input.RoundedSize(info.Size), info.Index, render.Clean(info.RotaVersion))
 	}
-	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, info.Runs, to, input.RoundedSize(info.Size), info.Index)
+	runs := info.Runs
+	if info.Archive != nil {
+		runs += info.Archive.Runs
+	}
+	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, runs, to, input.RoundedSize(info.Size), info.Index)
+}
+
+// gapWarnings returns a warning if a saved backup lacks archived records.
+func gapWarnings(a *app.App, info *fsm.BackupInfo) []string {
+	if info.Archive == nil || info.Archive.GapUntil == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf(`the backup may lack runs that ended before %s, because the archive of server %s has a gap: see "rota health", or save it from another server`,
+		a.FormatTime(info.Archive.GapUntil), render.Clean(info.Node))}
+}
+
+// progressReader reports how many bytes have been read, and whether the reading has ended.
+type progressReader struct {
+	io.Reader
+	report func(n int64, ended bool)
+	n      int64
+}
+
+func (r *progressReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	r.n += int64(n)
+	r.report(r.n, err != nil)
+	return n, err
 }
 
 // badBackup is a file that is no backup to be used: nothing was changed.
@@ -96,9 +130,20 @@ func (badBackup) ExitStatus() int { return app.ExitUsage }
 
 func (b badBackup) Unwrap() error { return b.error }
 
-// inspect looks into the backup of that name, and leaves a file at its beginning.
-func inspect(name string, r io.Reader) (*fsm.BackupInfo, error) {
-	info, err := fsm.InspectBackup(r)
+// partsBeside returns where the archive files of the backup with the given name are.
+func partsBeside(name string, optional bool) backup.Parts {
+	if name == cliflag.Stdio {
+		return backup.Parts{Optional: optional}
+	}
+	if target, err := filepath.EvalSymlinks(name); err == nil {
+		name = target
+	}
+	return backup.Parts{Dir: os.DirFS(filepath.Dir(name)), Optional: optional}
+}
+
+// inspect verifies the backup with the given name, and rewinds it if it is a file.
+func inspect(name string, r io.Reader, parts backup.Parts) (*fsm.BackupInfo, error) {
+	info, err := fsm.InspectBackup(r, parts)
 	switch {
 	case errors.Is(err, model.ErrInvalid):
 		return nil, badBackup{fmt.Errorf("%s: %s", name, model.ProblemOf(err))}
@@ -124,10 +169,12 @@ func backupInspectCommand(a *app.App) *cobra.Command {
 		Use:   "inspect FILE",
 		Short: "Verify a backup and summarize its contents",
 		Long: `Verify a backup, or standard input if FILE is "-". The command shows when the backup was made,
-by which node and version, which nodes the cluster had, and the number of jobs and runs. It does
-not need a cluster.
+by which node and version, which nodes the cluster had, what its state holds, and which period
+its archive covers. It also verifies the archive files of a scheduled backup. It does not need a
+cluster.
 
-The exit code is 2 if the file is damaged, truncated, from a newer version, or not a backup.`,
+The exit code is 2 if the file is damaged, truncated, from a newer version, or not a backup, or
+if one of its archive files is missing or damaged.`,
 		Example: `  rota backup inspect cluster.backup`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -136,21 +183,21 @@ The exit code is 2 if the file is damaged, truncated, from a newer version, or n
 				return err
 			}
 			defer f.Close()
-			info, err := inspect(args[0], f)
+			info, err := inspect(args[0], f, partsBeside(args[0], false))
 			if err != nil {
 				return err
 			}
-			return a.ShowTable(cmd, info, func() *render.Table { return backupTable(info, a.Now()) })
+			return a.ShowTable(cmd, info, func() *render.Table { return backupTable(a, info) })
 		},
 	}
 }
 
-func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
+func backupTable(a *app.App, info *fsm.BackupInfo) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "BACKUP"}, {Title: "VALUE", Flexible: true}}}
 	add := func(name, format string, args ...any) {
 		t.Add(render.Text(name), render.Text(fmt.Sprintf(format, args...)))
 	}
-	add("made", "%s", render.TimeWithAge(info.CreatedAt, now))
+	add("made", "%s", render.TimeWithAge(info.CreatedAt, a.Now()))
 	add("by", "%s, rota %s", info.Node, info.RotaVersion)
 	add("cluster of", "%s", strings.Join(info.Nodes, ", "))
 	if info.Workers > 0 {
@@ -161,169 +208,32 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	add("fires", "%d", info.Fires)
 	add("pools", "%d", info.Pools)
 	add("notifications", "%d", info.Notifications)
+	add("secrets", "%d", info.Secrets)
+	add("tokens", "%d", info.Tokens)
+	addArchiveRows(a, info.Archive, add)
 	add("log", "index %d, format %d", info.Index, info.Format)
-	add("size", "%s, %s uncompressed", input.RoundedSize(info.Size), input.RoundedSize(info.StateSize))
+	add("size", "%s; the state has %s uncompressed", input.RoundedSize(info.Size), input.RoundedSize(info.StateSize))
 	add("sha256", "%s", info.Checksum)
 	return t
 }
 
-const restoreHelp = `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
-pauses, pools, settings, runs and their history. The new cluster keeps its own nodes and bulk
-pauses, so "rota pause --all" beforehand keeps the restored jobs from running. It also keeps its
-own secrets and tokens, and gets only those from the backup that it does not know.
-
-Runs that were active when the backup was made end as cancelled, and pending notifications are
-not sent. Scheduled times since the backup are skipped with the reason "restored", because
-they may have run. With --catch-up, each job's misfire policy decides instead. Times that
-backfill or heal had queued are cancelled. "rota backfill --again" requests them again,
-together with the finished times of its period.
-
-The restore is refused if the cluster has jobs. --force replaces those jobs and all their
-history. Drain the cluster's nodes first, so that nothing is running on them. Both the
-refusal and the result name the jobs that are paused or deleted now and would run again.`
-
-func backupRestoreCommand(a *app.App) *cobra.Command {
-	var opt model.RestoreOptions
-	cmd := &cobra.Command{
-		Use:   "restore FILE",
-		Short: "Restore a backup into a new cluster",
-		Long:  restoreHelp,
-		Example: `  rota backup restore cluster.backup
-  rota backup restore cluster.backup --catch-up`,
-		Args: cobra.ExactArgs(1),
-		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			f, err := opened(cmd, args[0])
-			if err != nil {
-				return err
-			}
-			defer f.Close()
-			r, info, err := restore(cmd, client, args[0], f, opt)
-			if err != nil {
-				return err
-			}
-			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", render.Count(r.Jobs, "job"), render.Count(r.Runs, "run"), a.FormatTime(r.CreatedAt))
-			if r.Ended > 0 {
-				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", render.Count(r.Ended, "run"))
-			}
-			if r.Jobs > 0 {
-				text += " " + queuedTimesNote(opt)
-			}
-			if r.RestoredTokens > 0 {
-				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))
-			}
-			if r.Tokens > 0 {
-				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.",
-					render.Count(r.Tokens, "token"))
-			}
-			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
-				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)
-			}
-			app.Warn(cmd.ErrOrStderr(), missingKeyWarnings(cmd.Context(), client))
-			return a.Say(cmd, r, "%s", text)
-		}),
+// addArchiveRows describes which archived records a backup has. archive may be nil.
+func addArchiveRows(a *app.App, archive *backup.Summary, add func(name, format string, args ...any)) {
+	if archive == nil {
+		add("archive", "not included")
+		return
 	}
-	flags := cmd.Flags()
-	flags.BoolVar(&opt.NoHistory, "no-history", false, "omit runs and their idempotency keys, notifications, and the outcomes of past scheduled times")
-	flags.BoolVar(&opt.CatchUp, "catch-up", false, "apply each job's misfire policy to the scheduled times since the backup")
-	flags.BoolVar(&opt.Force, "force", false, "replace the cluster's existing jobs and all their history")
-	return cmd
-}
-
-// missingKeyWarnings returns a warning for each key that restored secrets need, and that the cluster lacks.
-func missingKeyWarnings(ctx context.Context, client *api.Client) (warnings []string) {
-	security, _ := client.Security(ctx) // the restore has succeeded anyway, and health reports a missing key too
-	for _, use := range security.Keys {
-		if use.Missing {
-			warnings = append(warnings, "some restored secrets cannot be decrypted without key "+use.Key+
-				": append that line of the backup's key file to the key file on all servers, and reload them")
-		}
+	add("archive", "%s, %s, %s", render.Count(archive.Runs, "run"), render.Count(archive.Outcomes, "outcome"), render.Count(archive.AuditRows, "audit row"))
+	if archive.Newest != 0 {
+		add("archive period", "%s to %s", a.FormatTime(archive.Oldest), a.FormatTime(archive.Newest))
 	}
-	return warnings
-}
-
-// pausesNote returns lines that name the jobs which a restore has resumed, and the bulk pauses that it has kept.
-func pausesNote(r *model.RestoreResult) (text string) {
-	if r.ResumedTotal > 0 {
-		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and run again unless a bulk pause includes them: %s. To stop one: rota pause JOB.\n",
-			r.ResumedNames(model.MaxNamedResumed))
+	if archive.ExpiredUntil != 0 {
+		add("archive expired", "records up to %s", a.FormatTime(archive.ExpiredUntil))
 	}
-	for _, p := range r.KeptPauses {
-		kind := "pause"
-		if p.Binding {
-			kind = "binding pause"
-		}
-		if p.Reason != "" {
-			kind += fmt.Sprintf(" for %q", render.Clean(p.Reason))
-		}
-		text += fmt.Sprintf("The %s (%s) applies to the restored jobs. To end it: rota resume %[2]s\n", kind, p.PauseScope)
+	if archive.GapUntil != 0 {
+		add("archive gap", "records before %s may be missing", a.FormatTime(archive.GapUntil))
 	}
-	return text
-}
-
-// queuedTimesNote explains what a restore has done to the queues of backfill and heal. The response does not say
-// whether the backup had any queued times.
-func queuedTimesNote(opt model.RestoreOptions) string {
-	const again = "rota backfill JOB --again --from TIME --to TIME, which also repeats the finished times of that period. " +
-		"First check whether they ran after the backup was made"
-	if opt.NoHistory {
-		return "Any times that backfill or heal had queued are dropped: request them again with " + again + "."
+	if len(archive.Files) > 0 {
+		add("archive files", "%d in %s, %s", len(archive.Files), path.Dir(archive.Files[0]), input.RoundedSize(archive.FileBytes))
 	}
-	return "Any times that backfill or heal had queued are cancelled: list them with rota backfill JOB, and request them again with " + again + "."
-}
-
-// madeByCluster reports whether a backup is known to come from the cluster that the client talks to.
-func madeByCluster(ctx context.Context, client *api.Client, info *fsm.BackupInfo) bool {
-	if info.Settings.Cluster == "" {
-		return false
-	}
-	settings, err := client.Settings(ctx, api.Read{})
-	return err == nil && settings.Cluster == info.Settings.Cluster
-}
-
-// restore sends a backup to the cluster, and also returns a summary of it. A file is checked before it is sent. Standard
-// input can be read only once, so only the leader rejects it, and its summary is nil if this program cannot read it.
-func restore(cmd *cobra.Command, client *api.Client, name string, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, *fsm.BackupInfo, error) {
-	ctx := cmd.Context()
-	progress, stop := app.StartProgress(cmd, "Reading the backup")
-	defer stop()
-	if name != cliflag.Stdio {
-		info, err := inspect(name, backup)
-		if err != nil {
-			return model.RestoreResult{}, nil, err
-		}
-		result, err := client.Restore(ctx, &uploadProgress{Reader: backup, progress: progress, size: info.Size}, opt)
-		return result, info, err
-	}
-	copied, sent := io.Pipe()
-	summary := make(chan *fsm.BackupInfo)
-	go func() {
-		info, _ := fsm.InspectBackup(copied)
-		_, _ = io.Copy(io.Discard, copied) // the upload must not block
-		summary <- info
-	}()
-	result, err := client.Restore(ctx, &uploadProgress{Reader: io.TeeReader(backup, sent), progress: progress}, opt)
-	sent.Close()
-	return result, <-summary, err
-}
-
-// uploadProgress reports how much of a backup has been read for sending.
-type uploadProgress struct {
-	io.Reader
-	progress *render.Progress
-	// size is 0 if it is not known.
-	sent, size int64
-}
-
-func (u *uploadProgress) Read(p []byte) (int, error) {
-	n, err := u.Reader.Read(p)
-	u.sent += int64(n)
-	switch {
-	case err != nil:
-		u.progress.Set("Sent %s; waiting for the cluster to restore the backup", input.RoundedSize(u.sent))
-	case u.size > 0:
-		u.progress.Set("Sending the backup: %s of %s", input.RoundedSize(u.sent), input.RoundedSize(u.size))
-	default:
-		u.progress.Set("Sending the backup: %s", input.RoundedSize(u.sent))
-	}
-	return n, err
 }
