@@ -43,12 +43,16 @@ func (e *Engine) outputDir(ref model.AttemptRef) string {
 	if dir := e.knownOutputDir(ref); dir != "" {
 		return dir
 	}
-	earliest := e.earliestOutputDir(ref)
 	run := e.cfg.State.Read().Run(ref.RunID)
 	if run == nil {
-		return earliest
+		return e.earliestOutputDir(ref)
 	}
-	dir := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}.Locate(e.cfg.OutputDir)
+	return e.outputDirIn(run, ref)
+}
+
+// outputDirIn is like outputDir for a run that need not be in the node's state.
+func (e *Engine) outputDirIn(run *model.Run, ref model.AttemptRef) string {
+	earliest, dir := e.earliestOutputDir(ref), e.runOutputDir(outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex})
 	info, err := os.Stat(earliest)
 	if err == nil && info.ModTime().After(run.CreatedAt.Time().Add(-clockTolerance)) && isEmpty(proc.OpenLogs(dir)) {
 		return earliest
@@ -69,6 +73,11 @@ func (e *Engine) Stored(ref model.AttemptRef) (proc.Logs, error) {
 // that run.
 func (e *Engine) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
 	return e.storedIn(e.runOutputDir(outputfs.Attempt{AttemptRef: ref, RunIndex: createIndex}), ref)
+}
+
+// StoredOfArchived is like Stored for a run that has left the state.
+func (e *Engine) StoredOfArchived(ref model.AttemptRef, run *model.Run) (proc.Logs, error) {
+	return e.storedIn(e.outputDirIn(run, ref), ref)
 }
 
 // Adopted returns a channel that is closed once Run has taken over the attempts of an earlier agent. Until then,

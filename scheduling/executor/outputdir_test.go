@@ -81,6 +81,12 @@ func TestOutputOfAnEarlierVersion(t *testing.T) {
 		if got := r.read(ref); got != "kept" {
 			t.Errorf("got %q", got)
 		}
+		archived, archivedRef := *r.store.Read().Run("run"), model.AttemptRef{RunID: "archived", Task: "t", Attempt: 1}
+		archived.ID = archivedRef.RunID
+		r.print(r.earliestOutputDir(archivedRef), "kept")
+		if _, err := r.StoredOfArchived(archivedRef, &archived); err != nil {
+			t.Errorf("after the run has left memory: %v", err)
+		}
 		before := r.clock.Now().Time().Add(-time.Hour)
 		if err := os.Chtimes(dir, before, before); err != nil {
 			t.Fatal(err)

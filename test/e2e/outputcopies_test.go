@@ -204,3 +204,29 @@ func TestOutputStore(t *testing.T) {
 		t.Errorf("searching the store: %+v", r)
 	}
 }
+
+func TestTheOutputOfARunThatLeavesMemoryAtOnceIsCopied(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
+	server := c.Nodes[0]
+	w := c.StartWorker("w1", c.JoinToken("edge", "--namespace", "default", "--label", "site=edge"))
+	apply(t, c, `job "brief" {
+  `+onEdge+`
+  history { runs = 1 }
+  task "main" {
+    command = "seq"
+    args    = ["3000"]
+  }
+}`)
+	var runs []string
+	for range 5 {
+		runs = append(runs, runJob(t, server.Client(), "brief"))
+		waitRun(t, server.Client(), runs[len(runs)-1])
+	}
+	ask(t, c, server, "delete", "brief")
+	ask(t, c, server, "node", "drain", "w1", "--wait")
+	w.Kill()
+	for _, id := range runs {
+		wantCLI(t, c.CLI(server, "logs", id), 0, sequence(3000), "")
+	}
+}

@@ -8,6 +8,30 @@ const (
 // operationsMutants break the rules for regions, upgrades, and nodes that freeze or share a name.
 var operationsMutants = []mutant{
 	{
+		name: "archive-writes-to-a-deleted-file", breaks: "the archive does not notice that its file was deleted.",
+		promise: "past runs stay readable (P17).",
+		edits:   []edit{{"scheduling/archive/directory.go", "return isMissing(err) || err == nil && !isUnchanged(s.stat, now)", "return now == nil && err == nil"}},
+		test:    "^TestRecordsAfterAChangedFileSurviveARestart$", in: "./scheduling/archive",
+	},
+	{
+		name: "backup-keeps-erased-runs", breaks: "scheduled backups keep a part that was written before an erasure.",
+		promise: "erased runs do not return from a backup (P9).",
+		edits:   []edit{{"scheduling/archive/parts.go", "if segment.Erased > p.Erased {", "if segment.Erased > p.Erased && false {"}},
+		test:    "^TestErasedRunsDoNotReturnFromABackup$", in: "./scheduling/archive",
+	},
+	{
+		name: "archived-output-not-copied", breaks: "the output of a run that has left memory gets no copy.",
+		promise: "output outlives a drained node (P17).",
+		edits:   []edit{{"scheduling/executor/outputcopy/router.go", "shard, task = archivedShard(record, o.Name)", "_ = record"}},
+		test:    "^TestTheOutputOfARunThatLeavesMemoryAtOnceIsCopied$", in: "./test/e2e",
+	},
+	{
+		name: "tasks-run-as-root", breaks: "a root agent with a key starts without job_user.",
+		promise: "a task cannot read the cluster's key (P9).",
+		edits:   []edit{{"cmd/rota/agent/config/access.go", "(hasKey || c.Worker) {", "c.Worker {"}},
+		test:    "^TestCheckAccess$", in: "./cmd/rota/agent/config",
+	},
+	{
 		name: "votes-never-rebalanced", breaks: "votes stay in one region although other regions have healthy nodes.",
 		promise: "the cluster survives the loss of a region (P7).",
 		edits:   []edit{{"membership/electorate.go", "n < fewest {", "n < fewest-9 {"}},

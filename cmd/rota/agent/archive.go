@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/archive"
@@ -34,7 +36,7 @@ func (a *Agent) openArchive() {
 	s.calls = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID, MaxBodyBytes: maxArchiveResponse})
 	cfg := archive.Config{
 		Dir: a.cfg.HistoryDir(), Store: a.store, Now: a.clock.Now, Logger: a.logger, MaxAge: a.cfg.HistoryMaxAge, MaxSize: a.cfg.HistoryMaxSize,
-		Peers: s.peers, CheckRoom: a.seams.ArchiveRoom, NoSync: a.seams.Stores != nil,
+		Peers: s.peers, NoteBulkWork: a.seams.NoteBulkWork, CheckRoom: a.seams.ArchiveRoom, NoSync: a.seams.Stores != nil,
 	}
 	if cfg.CheckRoom == nil && a.seams.Stores == nil { // a simulation has no disk
 		cfg.CheckRoom = a.checkArchiveRoom
@@ -90,12 +92,20 @@ func (s *archiveService) close(ctx context.Context) error {
 // archiveChecks returns the checks for the lasting errors of the archive.
 func (a *Agent) archiveChecks() []errorCheck {
 	dir := a.cfg.HistoryDir()
-	checkGaps := func() error {
-		if until := a.history.UnfilledUntil(); until != 0 {
+	missing := func(until model.Time) error {
+		if until != 0 {
 			return fmt.Errorf("runs that ended before %s may be missing", until.Seconds())
 		}
 		return nil
 	}
+	checkLoss := func() error { return missing(a.history.RecentlyLostUntil()) }
+	checkGaps := func() error {
+		if checkLoss() != nil {
+			return nil
+		}
+		return missing(a.history.UnfilledUntil())
+	}
+	const restore = `bring the records back with "rota backup restore FILE --archive-only"`
 	return []errorCheck{
 		{
 			model.NodeErrorStorage, dir, memoryCheckEvery, a.history.Err,
@@ -103,10 +113,27 @@ func (a *Agent) archiveChecks() []errorCheck {
 		},
 		{
 			model.NodeErrorArchiveGap, "", memoryCheckEvery, checkGaps,
-			"the archive has a gap", "wait while the server fetches the records; if the warning stays, start any server that is down, or copy the files of " + dir +
-				" back from a backup and restart the agent",
+			"the archive has a gap", "wait while the server fetches the records; if the warning stays, start any server that is down, or " + restore,
+		},
+		{
+			model.NodeErrorArchiveLoss, "", memoryCheckEvery, checkLoss,
+			"the archive has a gap that no server can fill", restore + "; otherwise this becomes a warning after a day",
 		},
 	}
+}
+
+// archivedRun returns the run with the given ID that has left the memory of a state, with its details. If there is none, it
+// returns the time up to which this server may lack such runs, or 0.
+func (a *Agent) archivedRun(v *fsm.View, id string) (record *fsm.Record, gapUntil model.Time) {
+	reader := a.history.Read(v, a.clock.Now())
+	if reader == nil {
+		return nil, 0
+	}
+	found := slices.DeleteFunc(reader.Find(id), func(e archive.Entry) bool { return e.RunID != id })
+	if records := reader.Load(found, true); len(records) > 0 && records[0].Run != nil {
+		return &records[0], 0
+	}
+	return nil, reader.Loss().Gap
 }
 
 // archivedOutput returns the output of an attempt whose run is in the archive. ok is false if it is not.
@@ -122,7 +149,7 @@ func (a *Agent) archivedOutput(ref model.AttemptRef) (files proc.Logs, ok bool, 
 	if len(runs) == 0 || runs[0].ID != ref.RunID {
 		return files, false, nil
 	}
-	files, err = a.executor.StoredOfRun(ref, runs[0].CreateIndex)
+	files, err = a.executor.StoredOfArchived(ref, runs[0])
 	var values []string
 	for secret := range v.Secrets() {
 		if secret.Namespace != runs[0].Namespace {

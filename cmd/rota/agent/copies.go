@@ -19,10 +19,10 @@ import (
 )
 
 // newSender makes the sender of this node's output. It must be called before openExecutor.
-func (r *runner) newSender(holder *outputcopy.Holder, send func(context.Context, *outputcopy.Request) (outputcopy.Response, error)) {
+func (r *runner) newSender(output outputcopy.Output, holder *outputcopy.Holder, send func(context.Context, *outputcopy.Request) (outputcopy.Response, error)) {
 	if r.seams.Stores == nil && !r.seams.NoDiskWatch { // a simulated node has no disk
 		r.sender = outputcopy.NewSender(outputcopy.SenderConfig{
-			Output: ownOutput{r}, Dir: r.cfg.OutputDir(), StateFile: filepath.Join(r.cfg.DataDir, "copied.json"), Holder: holder, Send: send, Logger: r.log.Slog(),
+			Output: output, Dir: r.cfg.OutputDir(), StateFile: filepath.Join(r.cfg.DataDir, "copied.json"), Holder: holder, Send: send, Logger: r.log.Slog(),
 			Applied: func() uint64 { return r.state.Read().Index() },
 		})
 	}
@@ -110,6 +110,19 @@ func (o ownOutput) Live() (names []outputcopy.Name) {
 	return names
 }
 
+// serverOutput is like ownOutput, but also masks the output of archived runs.
+type serverOutput struct {
+	ownOutput
+	agent *Agent
+}
+
+func (o serverOutput) Files(n outputcopy.Name) proc.Logs {
+	if files, ok, err := o.agent.archivedOutput(n.AttemptRef); ok && err == nil {
+		return files
+	}
+	return o.ownOutput.Files(n)
+}
+
 // sendToRelay passes a request to the router of the worker's relay.
 func (w *Worker) sendToRelay(ctx context.Context, request *outputcopy.Request) (response outputcopy.Response, err error) {
 	err = w.uplink.Query(ctx, wire.OpCopyOutput, request, &response)
@@ -137,12 +150,15 @@ func (a *Agent) openCopies() (err error) {
 		Dir: a.cfg.CopiesDir(), MaxAge: a.cfg.OutputMaxAge, MaxBytes: a.cfg.CopiesMaxSize, Rate: a.cfg.CopiesRate, Archived: s.store != nil, Logger: a.logger,
 		Exempt: a.keepsCopies,
 	})
-	s.Router = &outputcopy.Router{Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: a.reachable, Archives: s.store != nil, Deliver: s.Deliver}
+	s.Router = &outputcopy.Router{
+		Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: a.reachable, Archives: s.store != nil, Archived: a.archivedRun, Now: a.clock.Now,
+		Deliver: s.Deliver,
+	}
 	if s.store != nil {
 		s.Archiver = outputcopy.NewArchiver(outputcopy.ArchiverConfig{Holder: s.Holder, Store: s.store, Running: s.Running, Leads: a.IsLeader, Logger: a.logger})
 	}
 	a.copies, a.holder, a.archiver = s, s.Holder, s.Archiver
-	a.newSender(s.Holder, func(ctx context.Context, r *outputcopy.Request) (outputcopy.Response, error) {
+	a.newSender(serverOutput{ownOutput{&a.runner}, a}, s.Holder, func(ctx context.Context, r *outputcopy.Request) (outputcopy.Response, error) {
 		return s.Router.Route(ctx, a.self.ID, r)
 	})
 	return nil

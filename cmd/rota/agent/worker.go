@@ -90,7 +90,7 @@ func (w *Worker) open(ctx context.Context) (err error) {
 	if err := w.openUplink(slice); err != nil {
 		return err
 	}
-	w.newSender(nil, w.sendToRelay)
+	w.newSender(ownOutput{&w.runner}, nil, w.sendToRelay)
 	cfg := executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports, Claim: w.sendClaims, KeptRuns: w.keptRuns}
 	if err := w.openExecutor(ctx, &w.self, cfg); err != nil {
 		return err

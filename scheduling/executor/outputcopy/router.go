@@ -19,11 +19,16 @@ const (
 	// holderTimeout limits a request to one holder, and maxHolders how many are tried.
 	holderTimeout = 5 * time.Second
 	maxHolders    = 4
+	// gapPatience is how long the offers of an unknown run wait for this server to fill a gap in its archive.
+	gapPatience = 10 * time.Minute
 	// maxTimes is more than the files with the times of one attempt can hold.
 	maxTimes = 8 << 20
 )
 
-var errBehind = errors.New("this server has not caught up with the log yet")
+var (
+	errBehind     = errors.New("this server has not caught up with the log yet")
+	errArchiveGap = errors.New("this server is still fetching a part of its archive")
+)
 
 // Router runs on every server. It checks the requests of that server and of its workers against the replicated state,
 // and delivers them to a holder. It is safe for concurrent use.
@@ -37,6 +42,11 @@ type Router struct {
 	Reachable func(server string) bool
 	// Archives is true if this server moves its copies to an object store. It can then hold its own output as well.
 	Archives bool
+	// Archived returns the run with the given ID that has left the memory of a state, or nil. It then also returns the time
+	// up to which this server may lack such runs, or 0.
+	Archived func(v *fsm.View, runID string) (record *fsm.Record, gapUntil model.Time)
+	// Now returns cluster time.
+	Now func() model.Time
 	// Deliver passes a request to the holder of a server, which may be this one.
 	Deliver func(ctx context.Context, server *model.Node, r *Request) (Response, error)
 }
@@ -58,8 +68,12 @@ func (r *Router) Route(ctx context.Context, from string, request *Request) (Resp
 		offers  []int
 	}
 	byOrigin, byHolder := map[string][]*model.Node{}, map[string]*group{}
+	archived := map[string]*fsm.Record{}
 	for i := range request.Offers {
-		origin := r.originOf(v, &request.Offers[i])
+		origin, err := r.originOf(v, &request.Offers[i], archived)
+		if err != nil {
+			return Response{}, err
+		}
 		if _, known := byOrigin[origin]; !known && origin != "" && (from == origin || from == r.Self) {
 			byOrigin[origin] = r.holders(v, origin, from != origin)
 		}
@@ -89,20 +103,54 @@ func (r *Router) Route(ctx context.Context, from string, request *Request) (Resp
 }
 
 // originOf returns the ID of the node that ran an attempt, or "" if no copy is wanted: the run has left the history, the
-// task opts out, the output is larger than the task can keep, or every server has it already.
-func (r *Router) originOf(v *fsm.View, o *Offer) string {
-	run, shard := v.Run(o.Name.RunID), v.Shard(o.Name.RunID, o.Name.Task, o.Name.Shard)
-	if run == nil || shard == nil || run.CreateIndex != o.Name.RunIndex {
-		return ""
+// task opts out, the output is larger than the task can keep, or every server has it already. archived caches the runs that
+// were looked up in the archive.
+func (r *Router) originOf(v *fsm.View, o *Offer, archived map[string]*fsm.Record) (string, error) {
+	var shard *model.Shard
+	var task *model.Task
+	var limit int64 = model.MaxOutputLimit // the archive does not have a task's own limit
+	if run := v.Run(o.Name.RunID); run == nil {
+		record, err := r.findArchived(v, o.Name.RunID, archived)
+		if err != nil {
+			return "", err
+		}
+		shard, task = archivedShard(record, o.Name)
+	} else if run.CreateIndex == o.Name.RunIndex {
+		shard, task = v.Shard(run.ID, o.Name.Task, o.Name.Shard), v.TaskSpec(run, o.Name.Task)
+		limit = cmp.Or(cmp.Or(task, &model.Task{}).OutputLimit, model.DefaultOutputLimit)
 	}
-	attempt, task := shard.Attempt(o.Name.Attempt), v.TaskSpec(run, o.Name.Task)
-	if attempt == nil || task == nil || task.NoOutputCopy || o.size() > cmp.Or(task.OutputLimit, model.DefaultOutputLimit)+maxTimes {
-		return ""
+	if shard == nil || task == nil || task.NoOutputCopy || o.size() > limit+maxTimes {
+		return "", nil
 	}
-	if !r.Archives && isReplicated(o, attempt) {
-		return ""
+	attempt := shard.Attempt(o.Name.Attempt)
+	if attempt == nil || !r.Archives && isReplicated(o, attempt) {
+		return "", nil
 	}
-	return attempt.Node
+	return attempt.Node, nil
+}
+
+// findArchived returns a run from the archive, or nil. It fails if the run may be in a gap that is still being filled.
+func (r *Router) findArchived(v *fsm.View, id string, cache map[string]*fsm.Record) (*fsm.Record, error) {
+	if record, known := cache[id]; known {
+		return record, nil
+	}
+	record, gapUntil := r.Archived(v, id)
+	if record == nil && gapUntil != 0 && r.Now() < gapUntil.Add(model.Duration(gapPatience)) {
+		return nil, errArchiveGap
+	}
+	cache[id] = record
+	return record, nil
+}
+
+// archivedShard returns the shard and the task of an attempt. Both are nil unless record is the attempt's run.
+func archivedShard(record *fsm.Record, name Name) (shard *model.Shard, task *model.Task) {
+	if record == nil || record.Run.CreateIndex != name.RunIndex || record.Version == nil {
+		return nil, nil
+	}
+	if i := slices.IndexFunc(record.Shards, func(s *model.Shard) bool { return s.Task == name.Task && s.Index == name.Shard }); i >= 0 {
+		shard = record.Shards[i]
+	}
+	return shard, record.Version.Spec().Task(name.Task)
 }
 
 // isReplicated reports whether the replicated end of an attempt's output is all of that output. This holds for most runs,

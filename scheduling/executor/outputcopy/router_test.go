@@ -18,6 +18,8 @@ type routing struct {
 	t *testing.T
 	// down are the servers that gossip has lost, failing those that return errors, and tried those that got a request.
 	down, failing, tried []string
+	records              []fsm.Record
+	gapUntil, now        model.Time
 }
 
 func newRouting(t *testing.T) *routing {
@@ -35,8 +37,21 @@ func newRouting(t *testing.T) *routing {
 			return Response{Receipts: make([]Receipt, len(request.Offers))}, nil
 		},
 	}
+	r.Now = func() model.Time { return r.now }
+	r.Archived = func(_ *fsm.View, id string) (*fsm.Record, model.Time) {
+		if i := slices.IndexFunc(r.records, func(record fsm.Record) bool { return record.Run != nil && record.Run.ID == id }); i >= 0 {
+			return &r.records[i], 0
+		}
+		return nil, r.gapUntil
+	}
 	return r
 }
+
+// Add and Sync implement fsm.Archiver.
+func (r *routing) Add(_ model.LogRange, records []fsm.Record) {
+	r.records = append(r.records, records...)
+}
+func (r *routing) Sync() {}
 
 // place starts a run on a node, and returns an offer of its output.
 func (r *routing) place(job, node string, optOut bool) Offer {
@@ -112,4 +127,33 @@ func TestOutputThatEveryServerHasIsNotCopied(t *testing.T) {
 	r.want("more than is replicated", "eu1", longer, "eu2")
 	r.Archives = true
 	r.want("with a store", "eu1", offer, "eu2")
+}
+
+func TestTheOutputOfAnArchivedRunIsCopied(t *testing.T) {
+	r := newRouting(t)
+	r.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
+	r.State.Store.SetArchiver(r)
+	own, private := r.place("own", "eu1", false), r.place("private", "eu1", true)
+	for _, o := range []Offer{own, private} {
+		r.Do(model.OpReportAttempts, fsm.ReportAttempts{At: 4, Node: "eu1", Incarnation: 1, Reports: []fsm.AttemptReport{
+			{AttemptRef: o.Name.AttemptRef, Kind: fsm.ReportEnded, StartedAt: 3, EndedAt: 4, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}},
+		}})
+		r.Do(model.OpDeleteJob, fsm.DeleteJob{At: 5, Job: fsmtest.Key(o.Name.RunID)})
+	}
+	if r.State.Store.Read().Run("own") != nil {
+		t.Fatal("the run is still in memory")
+	}
+	r.want("an archived run", "eu1", own, "eu2")
+	r.want("a job that opts out", "eu1", private)
+	r.want("a worker that offers another node's attempt", "worker", own)
+	reused := own
+	reused.Name.RunIndex++
+	r.want("an earlier run with the same ID", "eu1", reused)
+
+	r.records, r.gapUntil, r.now = nil, 5, 6
+	if _, err := r.Route(t.Context(), "eu1", &Request{Offers: []Offer{own}}); !errors.Is(err, errArchiveGap) {
+		t.Errorf("a run that may be in a new gap: %v", err)
+	}
+	r.now = r.now.Add(model.Duration(gapPatience))
+	r.want("a gap that has lasted", "eu1", own)
 }
