@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 )
 
 // This file keeps the open files consistent with the directory, which other programs can change at any time. bbolt does
@@ -80,7 +81,7 @@ func nameOf(path string) string {
 // removeTemporary removes what an earlier process has left unfinished.
 func (a *Archive) removeTemporary() {
 	for _, path := range a.pathsWith(tempSuffix) {
-		_ = os.RemoveAll(path) // it only takes space
+		_ = dirtree.Remove(path) // it only takes space
 	}
 }
 

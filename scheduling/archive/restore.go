@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/backup"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -134,5 +135,5 @@ func (r *Restoration) Close() {
 			s.close()
 		}
 	}
-	_ = os.RemoveAll(r.staged.cfg.Dir) // the next start removes it otherwise
+	_ = dirtree.Remove(r.staged.cfg.Dir) // the next start removes it otherwise
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -78,9 +77,6 @@ func newNode(t testing.TB, c *Cluster, i int, ip string, opts Options) *Node {
 		n.command = append(n.command, opts.NodeArgs(i)...)
 	}
 	n.env = opts.Env
-	if !net.ParseIP(ip).IsLoopback() { // a key_file in the settings takes precedence
-		n.env = append([]string{"ROTA_KEY_FILE=none"}, n.env...)
-	}
 	n.client = c.newClient(n)
 	return n
 }

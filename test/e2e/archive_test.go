@@ -253,7 +253,7 @@ func TestAScheduledBackupBringsBackTheArchive(t *testing.T) {
 	for _, command := range []string{"inspect", "restore"} {
 		p.expect(2, filepath.Base(parts[0])+" does not exist.*--partial", "backup", command, backups[0])
 	}
-	p.expect(0, "No jobs", "jobs")
+	p.expect(0, "no jobs", "jobs")
 	p.expect(0, "Restored 1 job.*some archived runs are missing", "backup", "restore", "--partial", backups[0])
 	p.expect(0, "may be incomplete", "runs", "sync", "--since", "1d")
 	if err := os.Rename(away, parts[0]); err != nil {

@@ -77,14 +77,14 @@ func TestSecureARunningCluster(t *testing.T) {
 
 func TestAnAgentRefusesUnsafeDefaults(t *testing.T) {
 	t.Parallel()
-	cases := map[string][]string{"--key-file none": {"--bind", "192.0.2.11"}}
+	cases := map[string][]string{"--key-file none": {"--bind", "192.0.2.11"}} // no interface has that address
 	if os.Geteuid() == 0 {
 		cases["--job-user rota"] = []string{"--key-file", cluster.NewKeyFile(t)}
 		cases["job_user is not set"] = []string{"--worker", "--join", "127.0.0.1:1"}
 	}
 	for want, args := range cases {
 		dir := t.TempDir()
-		r := cluster.StartProgram(t, nil, append([]string{"agent", "--data-dir", dir}, args...)...).Wait()
+		r := cluster.StartProgram(t, []string{"ROTA_KEY_FILE="}, append([]string{"agent", "--data-dir", dir}, args...)...).Wait()
 		if _, err := os.Stat(filepath.Join(dir, "node-id")); r.Code != 2 || !strings.Contains(r.Stderr, want) || err == nil {
 			t.Errorf("%s: %+v", args, r)
 		}
