@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -26,6 +27,8 @@ type guard struct {
 	latency writeLatency
 	// log is checked around each write. It is nil until the stores have been repaired.
 	log *logWatch
+	// starting is true while raft.NewRaft runs, on the goroutine that has called Open.
+	starting atomic.Bool
 
 	mu       sync.Mutex
 	times    writeTimes
@@ -210,7 +213,11 @@ func (g *guard) failure() error {
 // park ends the calling goroutine of raft once the node is shut down. Raft
 // panics when it cannot store its term and when it cannot read an entry, which
 // would replace the orderly end that OnFatal has begun with a stack trace.
+// While Raft is starting, park returns instead, and Open recovers from the panic.
 func (g *guard) park() {
+	if g.starting.Load() {
+		return
+	}
 	<-g.stop
 	runtime.Goexit()
 }

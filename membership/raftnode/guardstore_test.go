@@ -80,6 +80,23 @@ func TestFullDiskIsNoDamage(t *testing.T) {
 	}
 }
 
+// Raft stores its term while it starts.
+func TestFailedWriteEndsOpen(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newSimNode(t, "n0")
+		simShutdown(t, []*simNode{n})
+		n.store.set(syscall.ENOSPC, nil)
+		_, trans := raft.NewInmemTransport("n0")
+		_, err := Open(Config{
+			ID: "n0", Transport: trans, FSM: &listFSM{}, Logger: slog.New(slog.DiscardHandler), OnFatal: func(error) {},
+			Stores: &Stores{Log: n.store, Stable: n.store, Snapshots: raft.NewInmemSnapshotStore()},
+		})
+		if !errors.Is(err, ErrNoSpace) || errors.Is(err, ErrCorrupt) {
+			t.Errorf("got %v, want only ErrNoSpace", err)
+		}
+	})
+}
+
 func TestDeleteRangeLeavesNoHole(t *testing.T) {
 	tests := map[string]struct{ low, high, wantFirst, wantLast uint64 }{
 		"prefix":     {0, 1200, 1201, 2000},

@@ -1,6 +1,7 @@
 package raftnode
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -140,7 +141,7 @@ func (n *Node) leadershipChanged(leads bool) {
 func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = corruptError(cfg.DataDir, fmt.Errorf("%v", p))
+			err = cmp.Or(n.guard.failure(), corruptError(cfg.DataDir, fmt.Errorf("%v", p)))
 		}
 	}()
 	log := &guardedLog{store: stores.Log, guard: n.guard}
@@ -181,9 +182,11 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 			}
 		},
 	}
+	n.guard.starting.Store(true)
 	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, n.snapshots, n.observed)
+	n.guard.starting.Store(false)
 	if err != nil {
-		return fmt.Errorf("start raft: %w", err)
+		return fmt.Errorf("start raft: %w", cmp.Or(n.guard.failure(), err))
 	}
 	n.watchLeaders()
 	n.pacer = newPacer(n.raft, n.timings)

@@ -6,8 +6,11 @@ var raftMutants = []mutant{
 	{
 		name: "votes-with-foreign-state", breaks: "a server starts on the Raft state of another server.",
 		promise: "nothing acknowledged is lost (P1).",
-		edits:   []edit{{raftnodeDir + "/owner.go", "if recorded != id {", "if false {"}},
-		test:    "^TestWipedVoterIsNobody$", in: "./test/sim",
+		edits: []edit{
+			{raftnodeDir + "/owner.go", "if recorded != id {", "if false {"},
+			{raftnodeDir + "/watch.go", "string(owner) != w.owner", "owner == nil"},
+		},
+		test: "^TestWipedVoterIsNobody$", in: "./test/sim",
 	},
 	{
 		name: "votes-without-snapshot", breaks: "a server starts although it has lost the snapshot that replaced its log.",
