@@ -60,9 +60,9 @@ func TestLogPartOfTheTail(t *testing.T) {
 	}
 }
 
-func TestTruncatedFilesAreNotServed(t *testing.T) {
+func TestFilesOfTheWrongSizeAreNotServed(t *testing.T) {
 	const stream = "four" // partLogs has it as both streams
-	for printed, source := range map[int64]string{0: logs.LogSourceNode, 8: logs.LogSourceNode, 9: logs.LogSourceTail} {
+	for printed, source := range map[int64]string{0: logs.LogSourceNode, 7: logs.LogSourceTail, 8: logs.LogSourceNode, 9: logs.LogSourceTail} {
 		w, run := withRun(t, 1)
 		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 		w.api.cfg.Logs = &partLogs{fakeLogs{text: stream}}

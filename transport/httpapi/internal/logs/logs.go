@@ -189,8 +189,8 @@ func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.Attempt
 func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) (err error) {
 	ctx, cancel := s.Guard.Lasting(r)
 	defer cancel()
-	if s.isCutShort(ref) {
-		return fmt.Errorf("the files of attempt %s are shorter than its output: %w", ref, model.ErrNotFound)
+	if s.hasWrongSize(ref) {
+		return fmt.Errorf("the files of attempt %s do not have the size of its output: %w", ref, model.ErrNotFound)
 	}
 	if err := l.applySelection(ctx, s.source, ref); err != nil {
 		return err

@@ -35,15 +35,16 @@ func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) stri
 	return cmp.Or(notStored(attempt.OutputError), unfollowed(attempt))
 }
 
-// isCutShort reports whether the files of an attempt that has ended have lost their end, for example in a power failure.
-// It is false if the loss is known and will be reported, and for calls, whose log may be spread over several servers.
-func (s sender) isCutShort(ref model.AttemptRef) bool {
+// hasWrongSize reports whether the files of an attempt that has ended differ from its recorded size. They may have lost
+// their end in a power failure, or come from another cluster, whose runs can have the same IDs. It is false if a loss is
+// known and will be reported, and for calls, whose log may be spread over several servers.
+func (s sender) hasWrongSize(ref model.AttemptRef) bool {
 	attempt, err := findAttempt(s.viewOf(ref.RunID), ref)
 	if err != nil || attempt.OutputBytes == 0 || attempt.OutputError != "" || attempt.Call != nil || s.copy != nil && s.copy.Partial {
 		return false
 	}
 	parts, err := s.readParts(ref, &logQuery{stream: StreamBoth}, 0)
-	return err == nil && parts[0].Size+parts[1].Size < attempt.OutputBytes
+	return err == nil && parts[0].Size+parts[1].Size != attempt.OutputBytes
 }
 
 // whyPartial describes an incomplete copy. The attempt is nil if this server's replica does not have it.
