@@ -19,7 +19,7 @@ func TestDoctorOnAMachineWithService(t *testing.T) {
 	m := machine.New(t, network, 0, "n1")
 	m.Copy(cluster.Binary(t), "/usr/bin/rota")
 	m.Copy("../../cmd/rota/dist/rota.service", "/etc/systemd/system/rota.service")
-	m.Run("chmod +x /usr/bin/rota && systemctl daemon-reload && rota init --machines " + m.IP.String())
+	m.Run("chmod +x /usr/bin/rota && systemctl daemon-reload && rota init --job-user nobody --machines " + m.IP.String())
 	says := func(want ...string) {
 		t.Helper()
 		out, err := m.Try("rota doctor")

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -185,13 +186,13 @@ func (l *clusterLife) newMachine(name string) *cluster.Machine {
 
 func (l *clusterLife) initServer(m *cluster.Machine, flags ...string) {
 	l.t.Helper()
-	l.rota(m, append([]string{"init", "--config", m.Settings, "--key-file", m.KeyFile, "--address", m.IP, "--name", m.Name}, flags...)...)
+	l.rota(m, append([]string{"init", "--config", m.Settings, "--job-user", strconv.Itoa(os.Geteuid()), "--key-file", m.KeyFile, "--address", m.IP, "--name", m.Name}, flags...)...)
 }
 
 func (l *clusterLife) initWorker(flags ...string) {
 	l.t.Helper()
 	m := l.worker
-	l.rota(m, append([]string{"init", "--config", m.Settings, "--worker", "--name", m.Name, "--token-file", l.joinToken, "--join", l.serverIPs()}, flags...)...)
+	l.rota(m, append([]string{"init", "--config", m.Settings, "--job-user", strconv.Itoa(os.Geteuid()), "--worker", "--name", m.Name, "--token-file", l.joinToken, "--join", l.serverIPs()}, flags...)...)
 }
 
 // customize gives a machine settings of its own: a data directory, no job_user, and on a server a label.

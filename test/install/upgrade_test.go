@@ -64,7 +64,7 @@ func TestPackageRefusesOldNode(t *testing.T) {
 		if out := install(m, newer); !strings.Contains(out, "/etc/systemd/system/rota.service is used instead") {
 			t.Errorf("the package does not mention the old unit:\n%s", out)
 		}
-		m.Run("rm /etc/systemd/system/rota.service; systemctl daemon-reload; systemctl start rota")
+		m.Run(`echo 'key_file = "none"' >>/etc/rota/agent.hcl; rm /etc/systemd/system/rota.service; systemctl daemon-reload; systemctl start rota`)
 		waitFor(t, m, rota+"jobs | grep kept")
 		if !byRPM(m) { // rpm would refuse the downgrade
 			checkFailedReload(t, m, older, newer)

@@ -13,14 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// Command returns `rota agent`. It runs until its context ends.
-func Command(version api.Version) *cobra.Command {
-	var cfg config.Config
-	var file string
-	cmd := &cobra.Command{
-		Use:   "agent",
-		Short: "Run a node of the cluster",
-		Long: `Run a node of the cluster until it receives SIGTERM or Ctrl-C. A second signal stops it
+const agentHelp = `Run a node of the cluster until it receives SIGTERM or Ctrl-C. A second signal stops it
 immediately.
 
 The process is a supervisor: it starts the agent as a child process and restarts it after a
@@ -36,7 +29,16 @@ configuration file with these settings.
 
 The exit code is 0 after a signal, 1 if the first start failed or the shutdown was not clean, 2
 if the settings are invalid, and 3 if the data directory cannot be used or the cluster refuses
-the worker. A service manager should not restart the agent after exit code 2 or 3.`,
+the worker. A service manager should not restart the agent after exit code 2 or 3.`
+
+// Command returns `rota agent`. It runs until its context ends.
+func Command(version api.Version) *cobra.Command {
+	var cfg config.Config
+	var file string
+	cmd := &cobra.Command{
+		Use:   "agent",
+		Short: "Run a node of the cluster",
+		Long:  agentHelp,
 		Example: `  # Form a cluster of three machines. Create its key with "rota keygen", and copy that to each
   # machine. Then run this on each, with its own --bind address.
   rota agent --data-dir /var/lib/rota --job-user rota --bind 192.0.2.11 \
