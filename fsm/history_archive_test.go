@@ -283,3 +283,19 @@ func TestARestoredArchiveIsRequired(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoreDoesNotBringBackErasedRuns(t *testing.T) {
+	l, _ := archivingLab(t, model.History{})
+	l.succeed("a", "ended", false)
+	l.succeed("a", "kept", false)
+	l.took(l.start("a", "active"))
+	data := l.backedUp()
+	work(l, "active", nil)
+	for _, id := range []string{"ended", "active"} {
+		l.must(model.OpEraseHistory, EraseHistory{At: l.now, Job: key("a"), RunID: id})
+	}
+	result := l.mustRestore(data, model.RestoreOptions{Force: true})
+	if v := l.view(); result.Runs != 1 || v.Run("kept") == nil || v.Run("ended") != nil || v.Run("active") != nil {
+		t.Errorf("%d runs were restored", result.Runs)
+	}
+}

@@ -60,9 +60,7 @@ func applyEraseHistory(c *change, cmd *EraseHistory) (any, error) {
 			case c.mustYield():
 				return Erased{Index: index, More: true}, nil
 			default:
-				stats := c.statsFor(r.JobKey())
-				discardRun(c, stats, c.Run(r.ID))
-				c.putStats(stats)
+				discardErasedRun(c, c.Run(r.ID))
 			}
 		}
 	}
@@ -187,4 +185,41 @@ func (cmd *EraseHistory) subject() string {
 		return "job " + cmd.Job.String()
 	}
 	return "namespace " + cmd.Job.Namespace
+}
+
+// erasedRuns returns the IDs of the backup's runs that this cluster has erased since. It must be called before the restore
+// changes any run. The indexes of an unrelated cluster cannot be compared with those of the erasures.
+func (s *restoration) erasedRuns() (ids []string) {
+	own := s.own.Settings()
+	if own.Archive == nil || s.settings == nil || !s.own.supports(model.FeatureRestoreKeepsErasures) {
+		return nil
+	}
+	isAncestor := slices.ContainsFunc(own.Archive.Ancestors, func(a model.LogRange) bool { return a.Cluster == s.settings.Cluster })
+	if !isAncestor && own.Cluster != s.settings.Cluster {
+		return nil
+	}
+	for i := range own.Archive.Erasures {
+		erasure := &own.Archive.Erasures[i]
+		for r := range s.runsOfErasure(erasure) {
+			if erasure.ErasesRun(r.ID, r.ModifyIndex) {
+				ids = append(ids, r.ID)
+			}
+		}
+	}
+	return ids
+}
+
+// discardRuns removes those of some runs that have ended.
+func (s *restoration) discardRuns(ids []string) {
+	for _, id := range ids {
+		if r := s.Run(id); r != nil && r.State.Ended() {
+			discardErasedRun(s.change, r)
+		}
+	}
+}
+
+func discardErasedRun(c *change, r *model.Run) {
+	stats := c.statsFor(r.JobKey())
+	discardRun(c, stats, r)
+	c.putStats(stats)
 }

@@ -151,8 +151,10 @@ func (s *restoration) finish() {
 	s.restoreAudit()
 	s.restoreClusterEvents()
 	s.restoreNotifications()
+	erased := s.erasedRuns()
 	s.settleFires()
 	s.endRuns()
+	s.discardRuns(erased)
 	if s.result.CreatedAt > s.cmd.At.Add(committedAhead) {
 		s.goBack()
 	}

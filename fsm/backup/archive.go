@@ -19,6 +19,9 @@ type Archive struct {
 	Erasures []model.Erasure `json:"erasures,omitempty"`
 	// FileBytes is the size of the archive's files on the server.
 	FileBytes int64 `json:"file_bytes"`
+	// MaxAge is the server's age limit, and OldestFile is the latest time of a record in its oldest file, or 0.
+	MaxAge     model.Duration `json:"max_age,omitempty"`
+	OldestFile model.Time     `json:"oldest_file,omitzero"`
 	// Parts lists the files that hold the records of a scheduled backup, in the order of the log.
 	Parts []Part `json:"parts,omitempty"`
 }

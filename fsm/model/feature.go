@@ -426,4 +426,6 @@ const (
 	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every
 	// server must have those records.
 	FeatureRestoredArchive Feature = 11
+	// FeatureRestoreKeepsErasures keeps a restore from bringing back the runs that the cluster has erased.
+	FeatureRestoreKeepsErasures Feature = 11
 )

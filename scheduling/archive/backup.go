@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -35,7 +36,7 @@ func (s *Snapshot) Describe() *backup.Archive { return s.describe(rangesOf(s.con
 // describe returns the description for a backup that has some ranges.
 func (s *Snapshot) describe(held []model.LogRange) *backup.Archive {
 	c := s.contents
-	d := &backup.Archive{Erasures: s.erasures}
+	d := &backup.Archive{Erasures: s.erasures, MaxAge: model.Duration(s.archive.cfg.MaxAge)}
 	d.Required = slices.DeleteFunc(slices.Clone(c.lineage), func(r model.LogRange) bool { return r.FromBackup })
 	for _, g := range c.gaps(s.now) {
 		if s.archive.isTooOld(g.until) {
@@ -54,6 +55,7 @@ func (s *Snapshot) describe(held []model.LogRange) *backup.Archive {
 			d.FileBytes += segment.size
 		}
 		counted[segment.file] = true
+		d.OldestFile = cmp.Or(d.OldestFile, segment.Newest)
 	}
 	for _, r := range c.expired.Ranges {
 		if overlaps(c.lineage, r) {

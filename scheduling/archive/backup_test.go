@@ -127,10 +127,14 @@ func TestABadBackupChangesNothing(t *testing.T) {
 	data := s.save()
 	foreign := encodeBackup(t, &backup.Archive{Required: []model.LogRange{{Cluster: "other", Last: 9}}}, nil)
 	large := encodeBackup(t, &backup.Archive{Required: []model.LogRange{{Cluster: cluster, Last: 9}}, FileBytes: 2 * DefaultMaxSize}, nil)
+	old := encodeBackup(t, &backup.Archive{Required: []model.LogRange{{Cluster: cluster, Last: 9}}, MaxAge: 2 * model.Duration(DefaultMaxAge), OldestFile: 1}, nil)
 	for name, c := range map[string]struct {
 		data []byte
 		want error
-	}{"truncated": {data[:len(data)-1], backup.ErrTruncated}, "foreign": {foreign, model.ErrInvalid}, "too large": {large, model.ErrConflict}} {
+	}{
+		"truncated": {data[:len(data)-1], backup.ErrTruncated}, "foreign": {foreign, model.ErrInvalid},
+		"too large": {large, model.ErrConflict}, "too old": {old, model.ErrConflict},
+	} {
 		next := newServer(t, nil)
 		next.skipTo(s.cfg.Store.Index())
 		_, err := next.restore(c.data, "")
@@ -243,5 +247,25 @@ func TestExpiredRecordsLeaveTheBackups(t *testing.T) {
 	s.restored(s.next(), s.dir)
 	if len(s.latest.Parts) != 0 || s.latest.ExpiredUntil == 0 || s.latest.GapUntil != 0 {
 		t.Errorf("%+v", s.latest)
+	}
+}
+
+func TestAWithdrawnRestoreLeavesNothing(t *testing.T) {
+	s, part := newServer(t, nil), model.LogRange{Cluster: "other", After: 5, Last: 9}
+	data := encodeBackup(t, &backup.Archive{Expired: []model.LogRange{{Cluster: "other", Last: 5}}}, func(w *backup.Writer) error {
+		return w.Add(&backup.Chunk{Range: part, Records: s.encodeRecords([]fsm.Record{runAt(9, jobs[0], model.RunFailed)})})
+	})
+	from, err := backup.NewReader(bytes.NewReader(data), backup.Parts{})
+	must(t, err)
+	r, err := s.Restore(t.Context(), from, false)
+	must(t, err)
+	defer r.Close()
+	must(t, r.Publish())
+	if len(s.current()) != 1 || len(s.expired.Ranges) != 1 {
+		t.Fatalf("files %v, expired %v", s.current(), s.expired)
+	}
+	r.Withdraw()
+	if len(s.pathsWith(fileSuffix)) != 0 || len(s.expired.Ranges) != 0 {
+		t.Errorf("files %v, expired %v", s.current(), s.expired)
 	}
 }

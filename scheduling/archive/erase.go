@@ -93,8 +93,10 @@ func (a *Archive) hasUnerasedFile(latest uint64) bool {
 	return slices.ContainsFunc(a.current(), func(s segment) bool { return max(s.Erased, s.erased) < latest && isOfLineage(&s, lineage) })
 }
 
-func isOfLineage(s *segment, lineage []model.LogRange) bool {
-	return slices.ContainsFunc(lineage, func(part model.LogRange) bool { return part.Cluster == s.Cluster })
+func isOfLineage(s *segment, lineage []model.LogRange) bool { return hasCluster(lineage, s.Cluster) }
+
+func hasCluster(ranges []model.LogRange, cluster string) bool {
+	return slices.ContainsFunc(ranges, func(part model.LogRange) bool { return part.Cluster == cluster })
 }
 
 // mayHaveErased reports whether a file has a run or a job that an erasure after the index obeyed names.

@@ -69,8 +69,15 @@ func (a *Archive) loadExpiry() (e expiry) {
 // noteExpired extends the expiry. The caller holds a.writing.
 func (a *Archive) noteExpired(r model.LogRange, until model.Time) {
 	a.mu.Lock()
-	a.expired = a.expired.with(r, until)
-	expired := a.expired
+	expired := a.expired.with(r, until)
+	a.mu.Unlock()
+	a.setExpiry(expired)
+}
+
+// setExpiry replaces the expiry, and saves it. The caller holds a.writing.
+func (a *Archive) setExpiry(expired expiry) {
+	a.mu.Lock()
+	a.expired = expired
 	a.mu.Unlock()
 	if err := a.saveJSON(expiryFile, expired); err != nil {
 		a.cfg.Logger.Warn("cannot save which part of the archive has expired; it may be reported as a gap after a restart", "dir", a.cfg.Dir, "error", err)

@@ -34,9 +34,8 @@ func (a *Archive) Restore(ctx context.Context, from *backup.Reader, ownPastOnly 
 	if ownPastOnly && len(common(d.Required, lineageOf(v))) == 0 {
 		return nil, fmt.Errorf("%w: the backup is from another cluster, whose runs are not a part of this cluster's past: restore all of it into a new cluster instead", model.ErrInvalid)
 	}
-	if d.FileBytes > a.cfg.MaxSize+a.fileLimit() {
-		return nil, fmt.Errorf("%w: the archive of the backup needs about %s, but history_max_size is %s, so its oldest runs would be deleted at once: "+
-			"raise that setting on every server", model.ErrConflict, input.RoundedSize(d.FileBytes), input.RoundedSize(a.cfg.MaxSize))
+	if err := a.checkLimits(d); err != nil {
+		return nil, err
 	}
 	r := &Restoration{archive: a, description: d, staged: &Archive{cfg: a.cfg, codec: a.codec, otherErasures: d.Erasures}}
 	err := os.MkdirAll(a.cfg.Dir, 0o700)
@@ -65,6 +64,19 @@ func (a *Archive) Restore(ctx context.Context, from *backup.Reader, ownPastOnly 
 		return nil, err
 	}
 	return r, nil
+}
+
+// checkLimits refuses the archive of a server with higher limits, from which this one would delete records.
+func (a *Archive) checkLimits(d *backup.Archive) error {
+	const consequence = "so its oldest runs would be deleted: raise that setting on every server"
+	if d.FileBytes > a.cfg.MaxSize+a.fileLimit() {
+		return fmt.Errorf("%w: the archive of the backup needs about %s, but history_max_size is %s, %s",
+			model.ErrConflict, input.RoundedSize(d.FileBytes), input.RoundedSize(a.cfg.MaxSize), consequence)
+	}
+	if own := model.Duration(a.cfg.MaxAge); d.MaxAge > own && d.OldestFile != 0 && a.isTooOld(d.OldestFile) {
+		return fmt.Errorf("%w: the archive of the backup has kept runs for %s, but history_max_age is %s, %s", model.ErrConflict, d.MaxAge, own, consequence)
+	}
+	return nil
 }
 
 // stage writes some ranges of a batch to the temporary files.
@@ -114,7 +126,7 @@ func (r *Restoration) Publish() error {
 	return nil
 }
 
-// Withdraw removes the published files that do not belong to the cluster's past. Call it after the state has definitely
+// Withdraw undoes what Publish has done outside the cluster's past. Call it after the state has definitely
 // not been restored.
 func (r *Restoration) Withdraw() {
 	a := r.archive
@@ -126,6 +138,13 @@ func (r *Restoration) Withdraw() {
 			a.remove(&s)
 		}
 	}
+	a.mu.Lock()
+	expired := a.expired
+	a.mu.Unlock()
+	expired.Ranges = slices.DeleteFunc(slices.Clone(expired.Ranges), func(part model.LogRange) bool {
+		return slices.Contains(r.description.Expired, part) && !hasCluster(lineage, part.Cluster)
+	})
+	a.setExpiry(expired)
 }
 
 // Close removes the records that were not published.

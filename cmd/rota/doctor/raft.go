@@ -2,6 +2,9 @@ package doctor
 
 import (
 	"context"
+	"errors"
+	"io/fs"
+	"os"
 	"slices"
 
 	"github.com/rota-scheduler/rota/membership/raftnode"
@@ -18,6 +21,9 @@ func notAboutRaft() []string { return []string{api.CheckFailing, api.CheckMissed
 func checkRaftData(_ context.Context, m *machine) []Finding {
 	if m.running || m.id == "" {
 		return nil
+	}
+	if _, err := os.Stat(m.cfg.RaftDir()); errors.Is(err, fs.ErrNotExist) {
+		return []Finding{warn("if a disk is not mounted, mount it before you start the agent", "%s does not exist, so the agent would join as a new node", m.cfg.RaftDir())}
 	}
 	damage, err := raftnode.Damage(m.cfg.RaftDir(), raftnode.Owner{ID: m.id, Joined: m.clusterID != ""})
 	if started, _ := agentRuns(m.cfg.DataDir); started {

@@ -26,7 +26,6 @@ import (
 const (
 	completeSuffix = ".tar"
 	partialSuffix  = ".tar.partial"
-	tarBlock       = 512
 	// lookupTimeout is how long a reader waits for the store to begin its response.
 	lookupTimeout = 5 * time.Second
 )

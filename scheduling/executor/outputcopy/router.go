@@ -42,7 +42,7 @@ type Router struct {
 	Reachable func(server string) bool
 	// Archives is true if this server moves its copies to an object store. It can then hold its own output as well.
 	Archives bool
-	// Archived returns the run with the given ID that has left the memory of a state, or nil. It then also returns the time
+	// Archived returns the run with the given ID that has left the memory of a state, and otherwise nil and the time
 	// up to which this server may lack such runs, or 0.
 	Archived func(v *fsm.View, runID string) (record *fsm.Record, gapUntil model.Time)
 	// Now returns cluster time.

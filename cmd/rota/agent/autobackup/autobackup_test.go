@@ -185,19 +185,30 @@ func TestADamagedPartIsWrittenAgain(t *testing.T) {
 	}
 }
 
-func TestTheStateIsSavedIfTheArchiveCannotBe(t *testing.T) {
+func TestAnIncompleteBackupReplacesNoCompleteOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newSafe(t, t.TempDir())
+		s.cfg.Keep = 1
 		s.source.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
 		s.source.Store.SetArchiver(nil)
 		s.archiveMore()
-		s.series.Cluster = s.cluster()
-		if err := os.WriteFile(filepath.Join(s.series.Dir, s.series.PartsDir()), nil, 0o600); err != nil {
+		s.live(t, 10*time.Minute)
+		parts, complete := filepath.Join(s.series.Dir, s.series.PartsDir()), s.last
+		if err := errors.Join(os.Rename(parts, parts+".away"), os.WriteFile(parts, nil, 0o600)); err != nil {
 			t.Fatal(err)
 		}
-		s.live(t, 10*time.Minute)
-		if times, _ := s.series.Times(time.Now()); len(times) != 1 || !strings.Contains(s.Problem(), "lacks archived runs") {
-			t.Errorf("backups %v, problem %q", times, s.Problem())
+		s.live(t, 2*time.Hour)
+		times, _ := s.series.Times(time.Now())
+		if _, err := os.Stat(s.series.IncompletePath()); err != nil || len(times) != 1 || !times[0].Equal(complete) || !strings.Contains(s.Problem(), "lacks archived runs") {
+			t.Errorf("backups %v, problem %q, error %v", times, s.Problem(), err)
+		}
+		if err := errors.Join(os.Remove(parts), os.Rename(parts+".away", parts)); err != nil {
+			t.Fatal(err)
+		}
+		s.live(t, 2*time.Minute)
+		s.wantRuns(t, 1)
+		if _, err := os.Stat(s.series.IncompletePath()); err == nil {
+			t.Error("the incomplete backup was kept")
 		}
 	})
 }

@@ -24,7 +24,7 @@ import (
 const verifyBytes = 256 << 20
 
 // writeBackup writes a backup, and the records of the archive that its predecessor lacks. If only those cannot be written,
-// it still writes the state, and then returns the error.
+// it saves the rest as the incomplete backup, and returns the error.
 func (b *Writer) writeBackup(ctx context.Context, at time.Time) error {
 	fresh, cancel := context.WithTimeout(ctx, backupFresh)
 	defer cancel()
@@ -36,7 +36,11 @@ func (b *Writer) writeBackup(ctx context.Context, at time.Time) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	_, err = backupfile.Write(b.series.Path(at), func(w io.Writer) error {
+	name := b.series.Path(at)
+	if partsErr != nil {
+		name = b.series.IncompletePath()
+	}
+	_, err = backupfile.Write(name, func(w io.Writer) error {
 		out, err := backup.NewWriter(w, fsm.BackupHeader(v, header), description)
 		if err == nil {
 			err = v.WriteBackup(out, header)
@@ -46,19 +50,33 @@ func (b *Writer) writeBackup(ctx context.Context, at time.Time) error {
 		}
 		return out.Close()
 	})
-	if err == nil && partsErr != nil {
-		return fmt.Errorf("the backup lacks archived runs: %w", partsErr)
+	if err != nil {
+		return err
 	}
-	return err
+	if partsErr != nil {
+		return fmt.Errorf("%s lacks archived runs: %w", name, partsErr)
+	}
+	if err := os.Remove(b.series.IncompletePath()); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// pathsOf returns the paths of the backups of some times, followed by that of the incomplete backup, which may not exist.
+func (b *Writer) pathsOf(times []time.Time) (paths []string) {
+	for _, at := range times {
+		paths = append(paths, b.series.Path(at))
+	}
+	return append(paths, b.series.IncompletePath())
 }
 
 // intactParts returns the parts of the newest readable backup, except those that are found to be missing or damaged.
 func (b *Writer) intactParts(ctx context.Context, now time.Time) []backup.Part {
 	var parts []backup.Part
 	times, _ := b.series.Times(now) // the write reports a directory that cannot be used
-	for _, at := range slices.Backward(times) {
+	for _, name := range slices.Backward(b.pathsOf(times)) {
 		var err error
-		parts, err = partsOf(b.series.Path(at))
+		parts, err = partsOf(name)
 		if err == nil {
 			break
 		}
@@ -113,9 +131,9 @@ func (b *Writer) pruneParts() error {
 		return err
 	}
 	needed := map[string]bool{}
-	for _, at := range times {
-		parts, err := partsOf(b.series.Path(at))
-		if err != nil && !errors.Is(err, model.ErrInvalid) { // a damaged backup needs nothing
+	for _, name := range b.pathsOf(times) {
+		parts, err := partsOf(name)
+		if err != nil && !errors.Is(err, model.ErrInvalid) && !errors.Is(err, fs.ErrNotExist) { // a damaged backup needs nothing
 			return err
 		}
 		for _, p := range parts {

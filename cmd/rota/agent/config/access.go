@@ -12,10 +12,11 @@ import (
 func (c *Config) CheckAccess(hasKey, isRoot bool) error {
 	if isRoot && c.JobUser == "" && (hasKey || c.Worker) {
 		return fmt.Errorf("%w: job_user is not set, so tasks that name no user would run as root, and could read this node's keys: "+
-			`%s ("useradd --system rota" creates that user), or name root instead if you intend that`,
+			`%s ("useradd --system --create-home rota" creates that user), or name root instead if you intend that`,
 			ErrBadConfig, c.howToSet(`job_user = "rota"`, "--job-user rota"))
 	}
-	if _, isNamed := clusterkey.Path(c.KeyFile); !hasKey && !isNamed && !c.Worker && !c.Loopback() {
+	path, isNamed := clusterkey.Path(c.KeyFile)
+	if isOpenOnPurpose := isNamed && path == ""; !hasKey && !isOpenOnPurpose && !c.Worker && !c.Loopback() {
 		return fmt.Errorf("%w: there is no key file, so anyone who can reach %s could run programs on this machine: "+
 			`copy the cluster's key to %s, or create the first one with "rota keygen"; to run an open cluster, %s`,
 			ErrBadConfig, c.Bind, clusterkey.DefaultPath, c.howToSet(`key_file = "none"`, "--key-file none"))

@@ -24,6 +24,7 @@ func TestCheckAccess(t *testing.T) {
 		"other user's worker":           {cfg: Config{Worker: true, Bind: public}},
 		"open to the network":           {cfg: Config{Bind: public}, want: "--key-file none"},
 		"open on all interfaces":        {cfg: Config{Bind: "::", Dev: true}, want: "no key file"},
+		"a key that --dev ignores":      {cfg: Config{Bind: public, Dev: true}, variable: "/key", want: "no key file"},
 		"open on purpose":               {cfg: Config{Bind: public, KeyFile: clusterkey.None}, isRoot: true},
 		"open through the environment":  {cfg: Config{Bind: public}, variable: clusterkey.None},
 		"open on the loopback for IPv6": {cfg: Config{Bind: "::1"}},

@@ -37,6 +37,10 @@ func (s Series) start() string {
 // PartsDir returns the name of the directory, within Dir, for the archived records of the series.
 func (s Series) PartsDir() string { return s.start() + "archive" }
 
+// IncompletePath returns the path for a backup that could not be written completely. It is not one of the series, so it
+// never replaces a complete one.
+func (s Series) IncompletePath() string { return filepath.Join(s.Dir, s.start()+"incomplete"+suffix) }
+
 // Path returns the name of the backup of a time.
 func (s Series) Path(at time.Time) string {
 	return filepath.Join(s.Dir, s.start()+at.UTC().Format(stamp)+suffix)
@@ -91,7 +95,7 @@ func (s Series) Prune(keep int, now time.Time) error {
 	errs = append(errs, err)
 	for _, path := range left {
 		name, _, _ := strings.Cut(strings.TrimPrefix(filepath.Base(path), "."), suffix)
-		if _, ours := s.timeOf(name + suffix); ours {
+		if _, ours := s.timeOf(name + suffix); ours || name+suffix == filepath.Base(s.IncompletePath()) {
 			errs = append(errs, os.Remove(path))
 		}
 	}

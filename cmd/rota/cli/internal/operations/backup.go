@@ -96,7 +96,7 @@ func savedLine(to string, info *fsm.BackupInfo) string {
 	if info.Archive != nil {
 		runs += info.Archive.Runs
 	}
-	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, runs, to, input.RoundedSize(info.Size), info.Index)
+	return fmt.Sprintf("Saved %s and %s to %s: %s, as of log index %d.", render.Count(info.Jobs, "job"), render.Count(runs, "run"), to, input.RoundedSize(info.Size), info.Index)
 }
 
 // gapWarnings returns a warning if a saved backup lacks archived records.
