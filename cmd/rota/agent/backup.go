@@ -30,8 +30,13 @@ func (b *backups) Backup(ctx context.Context, stale bool) (index uint64, write f
 	if err != nil {
 		return 0, nil, err
 	}
-	return v.Index(), func(ctx context.Context, w io.Writer) error {
-		snapshot := b.archive.Snapshot(v)
+	return v.Index(), backupWriter(v, header, b.archive), nil
+}
+
+// backupWriter returns a function that writes one backup of a state and its archive.
+func backupWriter(v *fsm.View, header model.BackupHeader, history *archive.Archive) func(context.Context, io.Writer) error {
+	return func(ctx context.Context, w io.Writer) error {
+		snapshot := history.Snapshot(v)
 		out, err := backup.NewWriter(w, fsm.BackupHeader(v, header), snapshot.Describe())
 		if err == nil {
 			err = v.WriteBackup(out, header)
@@ -44,7 +49,7 @@ func (b *backups) Backup(ctx context.Context, stale bool) (index uint64, write f
 			return err
 		}
 		return out.Close()
-	}, nil
+	}
 }
 
 // state returns a state to back up. It is this node's replica, so a backup costs the leader almost nothing.

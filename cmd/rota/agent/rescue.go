@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,17 +14,26 @@ import (
 // raftFailed stops the node. If Raft's files are damaged, the state in memory may be the last copy of the cluster's
 // jobs, so it is saved first.
 func (a *Agent) raftFailed(cause error) {
-	v := a.store.Read()
-	if !errors.Is(cause, raftnode.ErrCorrupt) || a.store.Index() == 0 {
-		a.fail(cause)
-		return
+	if errors.Is(cause, raftnode.ErrCorrupt) && a.store.Index() != 0 {
+		cause = fmt.Errorf("%w. %s", cause, a.rescueState())
 	}
-	now := a.clock.Now()
+	a.fail(cause)
+}
+
+// rescueState saves the state in memory as a backup, and describes the result. Saving the archive can delay the stop by
+// minutes, so only a cluster's only server does that.
+func (a *Agent) rescueState() string {
+	v, now := a.store.Read(), a.clock.Now()
 	header := model.BackupHeader{CreatedAt: now, Node: a.self.Name, RotaVersion: a.seams.Build.Version}
 	path := backupfile.Series{Dir: a.cfg.DataDir, Node: a.self.Name, Cluster: v.Settings().Cluster}.Path(now.Time())
-	if _, err := backupfile.Write(path, func(w io.Writer) error { return v.WriteBackup(w, header) }); err != nil {
-		a.fail(fmt.Errorf("%w. The state in memory could not be saved: %v", cause, err)) //nolint:errorlint // only the cause decides the exit status
-		return
+	if len(a.history.peers()) == 0 {
+		write := backupWriter(v, header, a.history.Archive)
+		if _, err := backupfile.Write(path, func(w io.Writer) error { return write(context.Background(), w) }); err == nil {
+			return "The state in memory and the archive have been saved as the backup " + path + " in the data directory, so copy it elsewhere"
+		}
 	}
-	a.fail(fmt.Errorf("%w. The state in memory has been saved as the backup %s", cause, path))
+	if _, err := backupfile.Write(path, func(w io.Writer) error { return v.WriteBackup(w, header) }); err != nil {
+		return "The state in memory could not be saved: " + err.Error()
+	}
+	return fmt.Sprintf("The state in memory has been saved as the backup %s without the archive, so keep %s if you restore it", path, a.cfg.HistoryDir())
 }

@@ -217,6 +217,9 @@ func (p *plan) flags() string {
 	default:
 		flags += " --key-file " + p.keyFile
 	}
+	if p.jobUser != packageUser {
+		flags += " --job-user " + p.jobUser
+	}
 	if p.noJobs {
 		flags += " --no-jobs"
 	}

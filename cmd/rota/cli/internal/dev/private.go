@@ -86,6 +86,9 @@ func WithPrivateNode(ctx context.Context, capacity int, use func(context.Context
 // that refers to another cluster or to a service manager.
 func (c *cluster) privateCommand(program string, capacity int) *exec.Cmd {
 	args := append(c.agentArgs(c.members[0]), "--key-file", filepath.Join(c.dir, keyFile), "--bootstrap-expect", "1", "--capacity", strconv.Itoa(capacity))
+	if os.Geteuid() == 0 { // a trial runs its tasks as the person who has started it
+		args = append(args, "--job-user", fmt.Sprint("0:", os.Getegid()))
+	}
 	cmd := exec.Command(program, args...)
 	cmd.Env = slices.DeleteFunc(os.Environ(), func(entry string) bool {
 		return strings.HasPrefix(entry, "ROTA_") || strings.HasPrefix(entry, "NOTIFY_SOCKET=")

@@ -58,7 +58,7 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 			}
 			app.Warn(cmd.ErrOrStderr(), archiveWarnings(cmd.Context(), client, &r, info, opt))
 			if opt.ArchiveOnly {
-				return a.Say(cmd, r, "Added %s to the archive.", render.Count(r.ArchivedRuns, "run"))
+				return a.Say(cmd, r, "Added %s to the archive of the leader, from which any other servers fetch them.", render.Count(r.ArchivedRuns, "run"))
 			}
 			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", render.Count(r.Jobs, "job"), render.Count(r.Runs+r.ArchivedRuns, "run"), a.FormatTime(r.CreatedAt))
 			if r.Ended > 0 {
