@@ -113,8 +113,12 @@ func (m *Manager) find(of lookup) (f found, err error) {
 		return f, fmt.Errorf("%w: %d programs cannot be checked, because a file system hangs", ErrExhausted, maxPreflights)
 	}
 	if of.user != "" {
-		if f.who, err = findUser(of.user, m.nss.user); errors.Is(err, ErrExhausted) {
+		f.who, err = findUser(of.user, m.nss.user)
+		if errors.Is(err, ErrExhausted) {
 			return f, err
+		}
+		if isExhausted(err) { // the node is at fault, and not the task
+			return f, fmt.Errorf("%w: %w", ErrExhausted, err)
 		}
 		if err == nil {
 			f.cred, err = f.who.credential(os.Geteuid(), os.Getegid())
