@@ -3,6 +3,7 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -28,8 +29,8 @@ func settingsOf(t *testing.T, c *cluster.Cluster, name, ip, dir, keyFile string)
 	t.Helper()
 	n := c.Nodes[0]
 	port := func(addr string) string { return addr[strings.LastIndexByte(addr, ':')+1:] }
-	return fmt.Sprintf("name = %q\nbind = %q\ndata_dir = %q\nkey_file = %q\njoin = [%q]\nhttp_port = %s\nrpc_port = %s\ngossip_port = %s\n",
-		name, ip, dir, keyFile, n.IP, port(n.Addr(c)), port(c.Raft(n)), port(c.Gossip(n)))
+	return fmt.Sprintf("name = %q\nbind = %q\ndata_dir = %q\nkey_file = %q\njoin = [%q]\nhttp_port = %s\nrpc_port = %s\ngossip_port = %s\njob_user = \"%d\"\n",
+		name, ip, dir, keyFile, n.IP, port(n.Addr(c)), port(c.Raft(n)), port(c.Gossip(n)), os.Geteuid())
 }
 
 func has(found []finding, check, result, text string) bool {

@@ -149,6 +149,7 @@ func TestADeadServerBlocksTheFloor(t *testing.T) {
 		return state
 	}
 	e.wantResult(current, e.last, "health", 2, reason...)
+	e.wantResult(current, e.last, "jobs", 0, "slices") // it has applied its log
 	before := stateOf(e.last)
 	for _, n := range survivors {
 		e.wantResult(current, n, "health", 2, reason...)

@@ -195,9 +195,9 @@ func (l *clusterLife) initWorker(flags ...string) {
 	l.rota(m, append([]string{"init", "--config", m.Settings, "--job-user", strconv.Itoa(os.Geteuid()), "--worker", "--name", m.Name, "--token-file", l.joinToken, "--join", l.serverIPs()}, flags...)...)
 }
 
-// customize gives a machine settings of its own: a data directory, no job_user, and on a server a label.
+// customize gives a machine settings of its own: a data directory, and on a server a label.
 func (l *clusterLife) customize(m *cluster.Machine) {
-	text := regexp.MustCompile(`(?m)^(data_dir|job_user) .*$`).ReplaceAllString(l.read(m.Settings), "")
+	text := regexp.MustCompile(`(?m)^data_dir .*$`).ReplaceAllString(l.read(m.Settings), "")
 	text += fmt.Sprintf("data_dir = %q\n", m.Dir)
 	if m != l.worker {
 		l.labels[m] = fmt.Sprint("rack-", l.machines)

@@ -31,15 +31,21 @@ type Erased struct {
 	Runs int `json:"runs"`
 	// Kept is the number of runs that were not erased, because they or the runs that have called them are active.
 	Kept int `json:"kept,omitempty"`
-	// Related lists the first 100 of the further runs that are erased, because they can have received parameters from the
-	// others: the runs that those have called or notified, new runs that have repeated them, and so on.
-	Related []RelatedRun `json:"related,omitempty"`
-	// RelatedRuns is the number of all those runs.
-	RelatedRuns int `json:"related_runs,omitempty"`
+	// Related describes the further runs that are erased. It is omitted if there are none.
+	Related *RelatedRuns `json:"related,omitempty"`
 	// GapUntil is set if the leader's archive is incomplete before that time, so that related runs may have been missed.
 	GapUntil model.Time `json:"gap_until,omitzero"`
 	// DryRun is true if nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// RelatedRuns describes the runs that are erased because they can have received parameters from the others: the runs that
+// those have called or notified, new runs that have repeated them, and so on.
+type RelatedRuns struct {
+	// Runs lists the first 100 of them.
+	Runs []RelatedRun `json:"runs"`
+	// Total is the number of all of them.
+	Total int `json:"total"`
 }
 
 // RelatedRun is a run that is erased together with another one of its namespace.

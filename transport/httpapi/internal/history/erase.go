@@ -31,14 +31,13 @@ func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	command := &fsm.EraseHistory{At: a.Clock(), Job: model.JobKey{Namespace: erased.Namespace, Name: erased.Job}, RunID: erased.Run}
-	if len(erased.Related) > 0 {
+	if related := erased.Related; related != nil {
 		command.Related = map[string][]string{}
+		for _, run := range related.Runs {
+			command.Related[run.Job] = append(command.Related[run.Job], run.ID)
+		}
+		related.Runs = related.Runs[:min(related.Total, maxListedRelated)]
 	}
-	for _, run := range erased.Related {
-		command.Related[run.Job] = append(command.Related[run.Job], run.ID)
-	}
-	erased.RelatedRuns = len(erased.Related)
-	erased.Related = erased.Related[:min(erased.RelatedRuns, maxListedRelated)]
 	if erased.Job != "" {
 		erased.GapUntil = s.ArchiveGapUntil()
 	}
@@ -71,7 +70,7 @@ func targetOf(ctx context.Context, s *report.State, body api.Erase) (api.Erased,
 			return api.Erased{}, err
 		}
 		related, err := s.RunsRelatedToRun(ctx, run)
-		return api.Erased{Run: run.ID, Namespace: run.Namespace, Job: run.Job, Runs: 1, Related: related, DryRun: body.DryRun}, err
+		return api.Erased{Run: run.ID, Namespace: run.Namespace, Job: run.Job, Runs: 1, Related: describeRelated(related), DryRun: body.DryRun}, err
 	}
 	jobs := model.Selector{Namespace: input.Name(body.Namespace), Name: input.Name(body.Job)}
 	if err := model.CheckName(jobs.Namespace); err != nil {
@@ -88,7 +87,17 @@ func targetOf(ctx context.Context, s *report.State, body api.Erase) (api.Erased,
 	}
 	err := cmp.Or(lookup.CheckListed(s, jobs), unknown)
 	if err == nil && jobs.Name != "" { // runs pass parameters only within their namespace
-		erased.Related, err = s.RunsRelatedToJob(ctx, model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
+		var related []api.RelatedRun
+		related, err = s.RunsRelatedToJob(ctx, model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
+		erased.Related = describeRelated(related)
 	}
 	return erased, err
+}
+
+// describeRelated returns nil if there are no runs.
+func describeRelated(runs []api.RelatedRun) *api.RelatedRuns {
+	if len(runs) == 0 {
+		return nil
+	}
+	return &api.RelatedRuns{Runs: runs, Total: len(runs)}
 }

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -73,14 +74,15 @@ func erasedLines(e *api.Erased) []string {
 	if e.DryRun {
 		verb = "This would erase "
 	}
-	if e.RelatedRuns > 0 {
-		end = ", and " + render.Count(e.RelatedRuns, "related run") + ":"
+	related := cmp.Or(e.Related, &api.RelatedRuns{})
+	if related.Total > 0 {
+		end = ", and " + render.Count(related.Total, "related run") + ":"
 	}
 	lines := []string{verb + what + end}
-	for _, run := range e.Related {
+	for _, run := range related.Runs {
 		lines = append(lines, fmt.Sprintf("  run %s of job %s", run.ID, model.JobKey{Namespace: e.Namespace, Name: run.Job}))
 	}
-	if more := e.RelatedRuns - len(e.Related); more > 0 {
+	if more := related.Total - len(related.Runs); more > 0 {
 		lines = append(lines, fmt.Sprintf("  and %d more", more))
 	}
 	if e.GapUntil != 0 {
