@@ -40,9 +40,8 @@ const (
 	requestHeap = 240 << 20
 
 	// Work that streams gigabytes, such as a backup, allocates quickly but is not urgent. It would take all the room, so
-	// until bulkFor after its latest step, only bulkGarbage counts as allocated.
-	bulkFor     = 2 * time.Second
-	bulkGarbage = 1 << 20
+	// the agent counts as idle from its first step until bulkFor after its latest one.
+	bulkFor = 10 * time.Second
 
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
@@ -109,6 +108,9 @@ func (g *garbage) stop() {
 func (g *garbage) noteBulkWork() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	if !g.stopped && time.Since(g.bulkAt) >= bulkFor {
+		debug.SetGCPercent(percent(readHeap().live, g.state, 0, time.Second))
+	}
 	g.bulkAt = time.Now()
 }
 
@@ -121,8 +123,8 @@ func (g *garbage) collected() {
 	now, h := time.Now(), readHeap()
 	g.state = stateOf(h.live, g.state, now.Sub(g.last))
 	allocated := h.allocated - g.allocated
-	if now.Sub(g.bulkAt) < bulkFor {
-		allocated = min(allocated, bulkGarbage)
+	if g.last.Sub(g.bulkAt) < bulkFor {
+		allocated = 0
 	}
 	debug.SetGCPercent(percent(h.live, g.state, allocated, now.Sub(g.last)))
 	g.setLimit(h) // Lifting the limit first would leave the old percentage unbounded.

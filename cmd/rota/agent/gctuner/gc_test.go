@@ -94,6 +94,28 @@ func TestOutdatedPercentIsBounded(t *testing.T) {
 	runtime.KeepAlive(live)
 }
 
+func TestBulkWorkGetsNoExtraRoom(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
+	g := &garbage{maxLimit: math.MaxInt64, last: time.Now()}
+	defer g.stop()
+	debug.SetGCPercent(3200)
+	wantIdle := func(when string) {
+		t.Helper()
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		if got := debug.SetGCPercent(3200); got > 100*minRoom/minHeap {
+			t.Errorf("GOGC is %d %s", got, when)
+		}
+	}
+	g.noteBulkWork()
+	wantIdle("at the first step")
+	runtime.KeepAlive(make([]byte, 64<<20))
+	g.collected()
+	wantIdle("after a collection")
+}
+
 func TestLimitIsLiftedWhileMuchIsLive(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
