@@ -232,6 +232,9 @@ func TestTheOnlyServerSavesItsState(t *testing.T) {
 	if saved == nil {
 		t.Fatal("the agent has stopped without naming a backup")
 	}
+	if out := ask(t, c, n, "backup", "inspect", saved[1]).Stdout; !strings.Contains(out, "0 audit rows") {
+		t.Errorf("the backup has no archive:\n%s", out)
+	}
 	n.Start()
 	former := filepath.Join(n.Dir, "former-cluster-id")
 	awaitOutput(t, c, "truncate -s 0 "+former, "health")

@@ -80,7 +80,7 @@ func TestRollingUpgrade(t *testing.T) {
 }
 
 // TestUpgradeIsRefusedWithUnsafeSettings upgrades the previous release with each setting that it has accepted and that is
-// now refused: first with the package, and then by replacing the program. A job must keep running through each refusal.
+// now refused: first by replacing the program, and then with the package. A job must keep running through each refusal.
 func TestUpgradeIsRefusedWithUnsafeSettings(t *testing.T) {
 	long(t)
 	old, current := releasedPackage(t, cluster.LatestRelease), currentPackage(t)
@@ -97,12 +97,10 @@ func TestUpgradeIsRefusedWithUnsafeSettings(t *testing.T) {
 			waitFor(t, g, "rota apply long.hcl")
 			g.Run(t, "rota run long")
 			job := waitFor(t, g, findLongJob)
-			wantText(t, "the output of dpkg", g.Run(t, "if dpkg -i current.deb 2>&1; then exit 1; fi"), c.reason, c.fix)
-
-			waitFor(t, g, "systemctl is-active rota")
 			g.Run(t, "mv /usr/bin/rota /usr/bin/rota.old; cp current/usr/bin/rota /usr/bin/rota; systemctl reload rota || true")
 			waitFor(t, g, "journalctl --unit rota | grep '"+c.reason+"'")
 			g.Run(t, "mv /usr/bin/rota.old /usr/bin/rota; rota version --agent | grep v0.9.0")
+			wantText(t, "the output of dpkg", g.Run(t, "if dpkg -i current.deb 2>&1; then exit 1; fi"), c.reason, c.fix)
 
 			g.Run(t, "echo '"+c.fix+"' >>/etc/rota/agent.hcl")
 			wantText(t, "the output of dpkg", g.Run(t, "dpkg -i current.deb"), "jobs go on")

@@ -20,20 +20,22 @@ func (a *Agent) raftFailed(cause error) {
 	a.fail(cause)
 }
 
-// rescueState saves the state in memory as a backup, and describes the result. Saving the archive can delay the stop by
-// minutes, so only a cluster's only server does that.
+// rescueState saves the state in memory as a backup, and describes the result. Adding the archive can take minutes, so
+// only a cluster's only server does that, and only after the state is safe.
 func (a *Agent) rescueState() string {
 	v, now := a.store.Read(), a.clock.Now()
 	header := model.BackupHeader{CreatedAt: now, Node: a.self.Name, RotaVersion: a.seams.Build.Version}
 	path := backupfile.Series{Dir: a.cfg.DataDir, Node: a.self.Name, Cluster: v.Settings().Cluster}.Path(now.Time())
-	if len(a.history.peers()) == 0 {
-		write := backupWriter(v, header, a.history.Archive)
-		if _, err := backupfile.Write(path, func(w io.Writer) error { return write(context.Background(), w) }); err == nil {
-			return "The state in memory and the archive have been saved as the backup " + path + " in the data directory, so copy it elsewhere"
-		}
-	}
 	if _, err := backupfile.Write(path, func(w io.Writer) error { return v.WriteBackup(w, header) }); err != nil {
 		return "The state in memory could not be saved: " + err.Error()
 	}
-	return fmt.Sprintf("The state in memory has been saved as the backup %s without the archive, so keep %s if you restore it", path, a.cfg.HistoryDir())
+	if len(a.history.peers()) == 0 {
+		a.logger.Warn("the state in memory has been saved; adding the archive to that backup before the agent stops", "file", path)
+		write := backupWriter(v, header, a.history.Archive)
+		info, err := backupfile.Write(path, func(w io.Writer) error { return write(context.Background(), w) })
+		if err == nil && info.Archive.GapUntil == 0 {
+			return "The state in memory and the archive have been saved as the backup " + path + " in the data directory, so copy it elsewhere"
+		}
+	}
+	return fmt.Sprintf("The state in memory has been saved as the backup %s without the whole archive, so keep %s if you restore it", path, a.cfg.HistoryDir())
 }
