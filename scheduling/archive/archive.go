@@ -33,7 +33,7 @@ type Config struct {
 	CheckRoom func() error
 	// Peers returns the other servers of the cluster.
 	Peers func() []Peer
-	// NoteBulkWork is called for each chunk of records that is copied.
+	// NoteBulkWork is called for each step of copying or verifying many records.
 	NoteBulkWork func()
 	// NoSync omits fsync. It is for tests.
 	NoSync bool
@@ -48,6 +48,9 @@ type Archive struct {
 
 	// writing is held while a file is changed, replaced or removed. It is taken before mu.
 	writing sync.Mutex
+
+	// exporting is held while a chunk is prepared for another server, so that several servers take no more memory than one.
+	exporting sync.Mutex
 
 	// mu guards the following fields. Apply takes it, so it is never held during I/O.
 	mu sync.Mutex
@@ -126,7 +129,8 @@ func (a *Archive) Run(ctx context.Context) error {
 	return nil
 }
 
-func (a *Archive) noteBulkWork() {
+// NoteBulkWork calls the function of the same name in the configuration, if there is one.
+func (a *Archive) NoteBulkWork() {
 	if a.cfg.NoteBulkWork != nil {
 		a.cfg.NoteBulkWork()
 	}

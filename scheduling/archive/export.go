@@ -77,6 +77,8 @@ func (a *Archive) Holdings() Holdings {
 
 // Export returns the first records of a range. The error wraps model.ErrNotFound if this server lacks them.
 func (a *Archive) Export(ctx context.Context, r Request) (Chunk, error) {
+	a.exporting.Lock()
+	defer a.exporting.Unlock()
 	b, resume, err := a.read(r)
 	if errors.Is(err, model.ErrNotFound) {
 		a.sync(ctx)
@@ -102,7 +104,7 @@ func (a *Archive) read(r Request) (*batch, *Position, error) {
 // readBatch reads the first records of a range that a file covers. If the batch is partial, it also returns the position
 // at which the next call must resume.
 func (a *Archive) readBatch(s *segment, r model.LogRange, resume *Position) (b *batch, next *Position, err error) {
-	a.noteBulkWork()
+	a.NoteBulkWork()
 	b = &batch{LogRange: r, at: s.Updated}
 	if r.After == s.After {
 		b.at = s.Opened
@@ -190,7 +192,7 @@ func (a *Archive) batchOf(r model.LogRange, c *Chunk) (*batch, error) {
 
 // decodeRecords adds the result of encodeRecords to an empty batch, and checks that the records belong to its range.
 func (a *Archive) decodeRecords(b batch, packed []byte) (*batch, error) {
-	a.noteBulkWork()
+	a.NoteBulkWork()
 	var wire wireRecords
 	if err := a.codec.unpackRow(packed, &wire); err != nil {
 		return nil, fmt.Errorf("decoding the records: %w", err)

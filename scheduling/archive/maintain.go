@@ -30,6 +30,8 @@ const (
 	// All files are verified after the start, and then again after verifyEvery, with verifyPause before each.
 	verifyEvery = 7 * 24 * time.Hour
 	verifyPause = 10 * time.Second
+	// verifyStep is the number of keys after which a verification gives back the memory of the pages that it has read.
+	verifyStep = 8192
 	// maxFiles bounds the open files. Only the size limit of a terabyte, or hundreds of gaps, would reach it.
 	maxFiles = 1000
 
@@ -204,9 +206,10 @@ func (a *Archive) verify(ctx context.Context, f *file) {
 		for _, name := range bucketNames {
 			err = cmp.Or(err, eachWithPrefix(tx, name, nil, nil, func(_, _ []byte) bool {
 				keys++
-				if keys%1024 != 0 {
+				if keys%verifyStep != 0 {
 					return true
 				}
+				a.NoteBulkWork()
 				boltfile.ReleaseMapping(segments[i].path)
 				return ctx.Err() == nil
 			}))

@@ -85,7 +85,10 @@ func (b *Writer) intactParts(ctx context.Context, now time.Time) []backup.Part {
 	for i, read := 0, int64(0); i < len(parts) && read < verifyBytes; i++ {
 		b.verified++
 		p := &parts[b.verified%len(parts)]
-		damaged[p.File] = p.EachChunk(dir, func(*backup.Chunk) error { return ctx.Err() })
+		damaged[p.File] = p.EachChunk(dir, func(*backup.Chunk) error {
+			b.archive.NoteBulkWork()
+			return ctx.Err()
+		})
 		read += p.Size
 	}
 	return slices.DeleteFunc(parts, func(p backup.Part) bool {

@@ -12,7 +12,10 @@ import (
 // other servers fetch them from there. It adds their description to result, and returns a function that removes them again.
 func (b *Restorer) restoreArchive(ctx context.Context, from *backup.Reader, opt model.RestoreOptions, result *model.RestoreResult) (withdraw func(), err error) {
 	if from.Archive == nil || opt.NoHistory {
-		return func() {}, from.EachChunk(func(*backup.Chunk) error { return nil })
+		return func() {}, from.EachChunk(func(*backup.Chunk) error {
+			b.cfg.Archive.NoteBulkWork()
+			return nil
+		})
 	}
 	restoration, err := b.cfg.Archive.Restore(ctx, from, opt.ArchiveOnly)
 	if err != nil {
