@@ -40,7 +40,7 @@ const (
 	requestHeap = 240 << 20
 
 	// Work that streams gigabytes, such as a backup, allocates quickly but is not urgent. It would take all the room, so
-	// the agent counts as idle from its first step until bulkFor after its latest one.
+	// GOGC is gcPercent from its first step until bulkFor after its latest one.
 	bulkFor = 10 * time.Second
 
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
@@ -109,7 +109,7 @@ func (g *garbage) noteBulkWork() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !g.stopped && time.Since(g.bulkAt) >= bulkFor {
-		debug.SetGCPercent(percent(readHeap().live, g.state, 0, time.Second))
+		debug.SetGCPercent(gcPercent)
 	}
 	g.bulkAt = time.Now()
 }
@@ -122,11 +122,11 @@ func (g *garbage) collected() {
 	}
 	now, h := time.Now(), readHeap()
 	g.state = stateOf(h.live, g.state, now.Sub(g.last))
-	allocated := h.allocated - g.allocated
+	next := percent(h.live, g.state, h.allocated-g.allocated, now.Sub(g.last))
 	if g.last.Sub(g.bulkAt) < bulkFor {
-		allocated = 0
+		next = gcPercent
 	}
-	debug.SetGCPercent(percent(h.live, g.state, allocated, now.Sub(g.last)))
+	debug.SetGCPercent(next)
 	g.setLimit(h) // Lifting the limit first would leave the old percentage unbounded.
 	g.last, g.allocated = now, h.allocated
 	g.await()

@@ -101,19 +101,19 @@ func TestBulkWorkGetsNoExtraRoom(t *testing.T) {
 	g := &garbage{maxLimit: math.MaxInt64, last: time.Now()}
 	defer g.stop()
 	debug.SetGCPercent(3200)
-	wantIdle := func(when string) {
+	wantLowest := func(when string) {
 		t.Helper()
 		g.mu.Lock()
 		defer g.mu.Unlock()
-		if got := debug.SetGCPercent(3200); got > 100*minRoom/minHeap {
+		if got := debug.SetGCPercent(3200); got != gcPercent {
 			t.Errorf("GOGC is %d %s", got, when)
 		}
 	}
 	g.noteBulkWork()
-	wantIdle("at the first step")
+	wantLowest("at the first step")
 	runtime.KeepAlive(make([]byte, 64<<20))
 	g.collected()
-	wantIdle("after a collection")
+	wantLowest("after a collection")
 }
 
 func TestLimitIsLiftedWhileMuchIsLive(t *testing.T) {
