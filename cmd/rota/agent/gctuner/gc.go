@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// gcPercent is the smallest GOGC that is set. It is below Go's default of 100, because with many jobs most of
+	// gcPercent is the smallest GOGC that is set for normal work. It is below Go's default of 100, because with many jobs most of
 	// the heap lives as long as they do, and room for as much garbage again would be wasted.
 	gcPercent = 70
 
@@ -40,8 +40,9 @@ const (
 	requestHeap = 240 << 20
 
 	// Work that streams gigabytes, such as a backup, allocates quickly but is not urgent. It would take all the room, so
-	// GOGC is gcPercent from its first step until bulkFor after its latest one.
-	bulkFor = 10 * time.Second
+	// GOGC is bulkPercent from its first step until bulkFor after its latest one.
+	bulkPercent = 25
+	bulkFor     = 10 * time.Second
 
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
@@ -109,7 +110,7 @@ func (g *garbage) noteBulkWork() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !g.stopped && time.Since(g.bulkAt) >= bulkFor {
-		debug.SetGCPercent(gcPercent)
+		debug.SetGCPercent(bulkPercent)
 	}
 	g.bulkAt = time.Now()
 }
@@ -124,7 +125,7 @@ func (g *garbage) collected() {
 	g.state = stateOf(h.live, g.state, now.Sub(g.last))
 	next := percent(h.live, g.state, h.allocated-g.allocated, now.Sub(g.last))
 	if g.last.Sub(g.bulkAt) < bulkFor {
-		next = gcPercent
+		next = bulkPercent
 	}
 	debug.SetGCPercent(next)
 	g.setLimit(h) // Lifting the limit first would leave the old percentage unbounded.

@@ -105,7 +105,7 @@ func TestBulkWorkGetsNoExtraRoom(t *testing.T) {
 		t.Helper()
 		g.mu.Lock()
 		defer g.mu.Unlock()
-		if got := debug.SetGCPercent(3200); got != gcPercent {
+		if got := debug.SetGCPercent(3200); got != bulkPercent {
 			t.Errorf("GOGC is %d %s", got, when)
 		}
 	}
