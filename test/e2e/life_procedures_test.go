@@ -121,6 +121,14 @@ func (l *clusterLife) restoreToNewCluster() {
 	l.worker.Wipe()
 	l.initWorker("--force")
 	l.start(l.worker)
+	for _, m := range l.servers { // the next procedure may remove the leader, which got the archive first
+		cluster.Eventually(l.t, settleWithin, "the archive of "+m.Name, func() error {
+			if r := m.Run("", "backup", "save", backup); r.Code != 0 || strings.Contains(r.Stderr, "has a gap") {
+				return errOf(r)
+			}
+			return nil
+		})
+	}
 }
 
 // restoreInPlace follows "Into a cluster that has jobs" in backup.md.
