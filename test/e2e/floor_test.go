@@ -67,7 +67,9 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 		t.Errorf("the new server has registered with the old leader: %v, %+v", err, nodes)
 	}
 
-	// The new server cannot schedule, so it must not stay the leader.
+	// The new server cannot schedule, so it must not stay the leader. While one old server is stopped, the other can only
+	// choose the new one.
+	e.last.Stop()
 	cluster.Eventually(t, settleWithin, "a term of the new server", func() error {
 		if strings.Contains(e.out.Log()[logged:], "entering leader state") {
 			return nil
@@ -75,6 +77,7 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 		e.c.CLIOf(e.released, e.holder, "leader", "transfer")
 		return errors.New("another server was chosen")
 	})
+	e.last.Start()
 	e.wantResult(e.released, e.holder, "run slices --wait", 0)
 
 	e.restartWith(e.out, e.released)
