@@ -74,7 +74,7 @@ type NodeError struct {
 	More int `json:"more,omitempty"`
 }
 
-// Message returns what has failed and why.
+// Message returns the text of the error, followed by any admin detail.
 func (e *NodeError) Message() string {
 	if e.AdminDetail == "" {
 		return e.Text

@@ -28,7 +28,7 @@ func NewKeyFile(t testing.TB) string {
 // Set writes the node's configuration file, which its next start or reload reads.
 func (n *Node) Set(text string) {
 	n.t.Helper()
-	// The tests' tasks use root's files. An agent with a key, or a worker, runs them as root only if it is told to.
+	// The tests' tasks use root's files. An agent with a key, or a worker, runs them as root only if job_user says so.
 	if os.Geteuid() == 0 && !strings.Contains(text, "job_user") && (n.IP == "" || strings.Contains(text, "key_file")) {
 		text += "\njob_user = \"root\"\n"
 	}
