@@ -204,21 +204,24 @@ func recoverJob(c *change, r *model.Run, at model.Time) {
 		return
 	}
 	key, stats := r.JobKey(), cmp.Or(c.Stats(r.JobKey()), &model.JobStats{})
-	t, stillMissed := &model.Trouble{FailedInRow: stats.FailedInRow}, false
+	t, rec := &model.Trouble{FailedInRow: stats.FailedInRow}, recovery{left: &model.Trouble{}}
 	if c.supports(model.FeatureTroubles) {
 		t = new(stats.TroubleOf(model.ParamGroup{}))
-		left := troubleAfterSuccess(stats, t, r)
-		if left == t {
-			return
-		}
-		stillMissed = left.MissedAt != 0
+		rec = c.recoveryBy(stats, t, r)
 	} else if c.isStale(r) {
 		return
 	}
 	resolveAlerts(c, key, "", func(a *model.Alert) bool {
+		switch {
+		case r.Side && a.Name != model.EventFailure: // for example, the run itself was slow
+			return a.RunID == r.ID
+		case rec.left == nil:
+			return false
+		}
 		orphaned := a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
-		return a.For <= r.Recency() && !orphaned && (a.Name != model.EventMissed || !stillMissed)
-	}, describeRecovery(r, t, at))
+		ofTrouble := a.Name == model.EventFailure && t.FailedInRow > 0 && c.supports(model.FeatureDoneRule)
+		return (ofTrouble || a.For <= r.Recency()) && !orphaned && rec.ends(a)
+	}, describeRecovery(r, t, rec.doubt, at))
 }
 
 // resolveAlerts closes the chosen alerts of one group of a job, and queues the event recovered for their receivers. A

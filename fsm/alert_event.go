@@ -190,7 +190,11 @@ func enqueueFor(c *change, spec *model.JobSpec, task string, e *model.Event) {
 	forBlocks.Group, forBlocks.UndoneFrom = nil, 0
 	forBlocks.Cause, forBlocks.FailedInRow = "", 0 // nodes of older formats make the same rows
 	for i := range spec.Notify {
-		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) && suppress(c, n.Kind, e, e.OccurredAt) == nil {
+		n := &spec.Notify[i]
+		if n.Kind == model.NotifyJob && !c.passesOnSuccess(e) {
+			continue
+		}
+		if n.Task == task && slices.Contains(n.On, e.Name) && suppress(c, n.Kind, e, e.OccurredAt) == nil {
 			to := n.To()
 			if !c.supports(model.FeatureNoParsersInApply) {
 				to = n.ParsedTo()

@@ -32,33 +32,6 @@ func IsMissed(v *View, f *model.Fire) bool {
 	return false
 }
 
-// UndoneAs returns the way in which the work of a scheduled time is undone by accident, such as [model.UndoneFailed]. It
-// returns "" if the work is done, under way or skipped on purpose, or if a restore has made that unknown. row is the
-// row of the ledger that covers the time, and b is the request for it. Both may be nil.
-func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
-	result := lastResult(row, b)
-	switch {
-	case v.isUnderWay(row, b) || result == model.RunSucceeded:
-		return ""
-	case result == model.RunFailed:
-		return model.UndoneFailed
-	case b != nil && b.Result == model.RunCancelled:
-		run := v.Run(b.RunID)
-		restored := b.EndedAt == 0 || run != nil && run.Failure.Is(model.CauseRestored)
-		if restored || b.Healed || row != nil && row.Result == model.RunSucceeded {
-			return ""
-		}
-		return model.UndoneCancelled
-	case row == nil:
-		return ""
-	case result == model.RunCancelled && row.Failure.IsCancelledOnRequest():
-		return model.UndoneCancelled
-	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row):
-		return model.UndoneMissed
-	}
-	return ""
-}
-
 // reportMissed records and reports a row that has just been decided, if its times were missed. run is the run that it had,
 // or nil, and due is as for settleFireOf.
 func reportMissed(c *change, f *model.Fire, run *model.Run, due model.ScheduleSet, at model.Time) {

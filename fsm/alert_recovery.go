@@ -10,10 +10,13 @@ import (
 // This file decides whether a job counts as failing, and which success ends that.
 
 // isStale reports whether a run that has just ended says nothing about the current state of its job. That is true of
-// a success that is older than the job's problem, and of a failure that a lost node reported after later runs ended.
+// the success of a side run, of a success that is older than the job's problem, and of a failure that a lost node reported
+// after later runs ended.
 func (v *View) isStale(r *model.Run) bool {
 	stats := v.Stats(r.JobKey())
 	switch {
+	case r.Side && r.State == model.RunSucceeded:
+		return true
 	case stats == nil || !v.supports(model.FeatureNewerSuccess):
 		return false
 	case r.State != model.RunSucceeded:
@@ -68,7 +71,7 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 	if c.supports(model.FeatureNewerSuccess) {
 		noteProgress(stats, r)
 	}
-	if c.supports(model.FeatureUsualDuration) && r.State == model.RunSucceeded && r.Retries == 0 && r.StartedAt != 0 {
+	if c.supports(model.FeatureUsualDuration) && r.DidRegularWork() && r.Retries == 0 && r.StartedAt != 0 {
 		noteDuration(stats, model.Duration(max(r.EndedAt-r.StartedAt, 0)))
 	}
 }

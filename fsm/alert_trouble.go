@@ -15,23 +15,13 @@ import (
 // troubleAfterFailure returns the trouble of a failed run's group, with that run counted.
 func (v *View) troubleAfterFailure(stats *model.JobStats, r *model.Run) model.Trouble {
 	t := stats.TroubleOf(v.Spec(r).GroupOfRun(r))
+	v.noteFailedTasks(&t, r)
 	t.FailedInRow, t.FailingSince = failedInRow(t.FailedInRow, r), cmp.Or(t.FailingSince, r.EndedAt)
 	t.FailedFor, t.RunID = max(t.FailedFor, recencyAt(r, r.EndedAt)), r.ID
-	t.UndoneFrom = model.Earliest(t.UndoneFrom, r.FireTime())
+	if !r.Side {
+		t.UndoneFrom = model.Earliest(t.UndoneFrom, r.FireTime())
+	}
 	return t
-}
-
-// troubleAfterSuccess returns the part of a trouble that a successful run does not resolve. It returns t itself if the
-// run belongs to another group, or is too old to change anything.
-func troubleAfterSuccess(stats *model.JobStats, t *model.Trouble, r *model.Run) *model.Trouble {
-	if r.Recency() < t.FailedFor || !t.Group.Includes(r.Params) || t.Group.ID == "" && !endsStall(stats, r) {
-		return t
-	}
-	left := &model.Trouble{Group: t.Group, UndoneFrom: t.UndoneFrom}
-	if r.Recency() < t.MissedFor {
-		left.MissedAt, left.MissedFor, left.MissedReason = t.MissedAt, t.MissedFor, t.MissedReason
-	}
-	return left
 }
 
 // countTroubles records the result of a run in a copy of its job's counts. stale is the result of isStale.
@@ -44,7 +34,7 @@ func countTroubles(c *change, stats *model.JobStats, r *model.Run, stale bool) {
 	case r.State == model.RunSucceeded && len(troubles) > 0:
 		left := make([]*model.Trouble, len(troubles))
 		for i, t := range troubles {
-			left[i] = troubleAfterSuccess(stats, t, r)
+			left[i] = cmp.Or(c.recoveryBy(stats, t, r).left, c.forgetRepairedTasks(t, r))
 		}
 		stats.SetTroubles(left)
 	}
@@ -61,10 +51,12 @@ func recoverGroups(c *change, r *model.Run, at model.Time) {
 		if t.Group.ID == "" {
 			continue
 		}
-		if left := troubleAfterSuccess(stats, t, r); left != t {
-			isOver := func(a *model.Alert) bool { return a.Name != model.EventMissed || left.MissedAt == 0 }
-			resolveAlerts(c, r.JobKey(), t.Group.ID, isOver, describeRecovery(r, t, at))
+		if rec := c.recoveryBy(stats, t, r); rec.left != nil {
+			resolveAlerts(c, r.JobKey(), t.Group.ID, rec.ends, describeRecovery(r, t, rec.doubt, at))
 		}
+	}
+	if r.Side {
+		return
 	}
 	// A group that the job no longer has cannot recover. Groups that exceed the budget are left to the next success.
 	spec := c.currentSpec(r.JobKey())
@@ -72,12 +64,15 @@ func recoverGroups(c *change, r *model.Run, at model.Time) {
 	closeTroubles(c, r.JobKey(), isObsolete, c.mustYield, "the job no longer runs with these params", at)
 }
 
-// describeRecovery returns a function that completes the event for the end of a trouble.
-func describeRecovery(r *model.Run, t *model.Trouble, at model.Time) func(*model.Event) {
+// describeRecovery returns a function that completes the event for the end of a trouble. doubt is as in recovery.
+func describeRecovery(r *model.Run, t *model.Trouble, doubt string, at model.Time) func(*model.Event) {
 	return func(e *model.Event) {
 		e.OccurredAt, e.FailedInRow = at, t.FailedInRow
 		e.SetTrouble(t)
 		describeRun(e, r)
+		if doubt != "" {
+			e.Reason, e.Closed = doubt, true
+		}
 	}
 }
 

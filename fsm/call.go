@@ -130,6 +130,7 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	child := c.newRun(job, spec, origin, followRunID(job.Key(), run.CreateIndex, call, at), at)
 	giveParams(child, spec, params, d.Masked)
 	c.setStarter(child, JobAsStarter(run.Job))
+	child.Side = run.Side
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Shard: s.Index, Depth: run.CallDepth() + 1}
 	if c.supports(model.FeatureShardBudget) {
 		child.Caller.Root = rootOf(run)
@@ -232,6 +233,9 @@ func collectChild(c *change, run *model.Run, s *model.Shard, at model.Time) erro
 		stopChild(c, s, s.Why, at)
 	case child != nil && child.State == model.RunSucceeded:
 		takeResult(c, run, s, child)
+		if child.Idle {
+			noteIdleCall(c, s)
+		}
 		endWait(c, s, model.AttemptSucceeded, "", max(child.EndedAt, s.Current.StartedAt))
 	case run.Cancelling:
 		endWait(c, s, model.AttemptCancelled, "", at)

@@ -90,6 +90,10 @@ func shiftJobs(c *change, by model.Duration) {
 		changeTroubles(c, &stats, func(t *model.Trouble) {
 			shift(by, &t.FailingSince)
 			shift(back, &t.FailedFor, &t.MissedFor)
+			t.Tasks = slices.Clone(t.Tasks)
+			for i := range t.Tasks {
+				shift(back, &t.Tasks[i].For)
+			}
 		})
 		if old.Stall != nil {
 			stats.Stall = new(*old.Stall)

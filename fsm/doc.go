@@ -10,6 +10,7 @@
 //	job       applying, deleting and pausing jobs
 //	fire      what starts a run: schedules, backfills, triggers, and other jobs
 //	run       the life of a run
+//	done      when work counts as done, and how a time is made up
 //	task      the graph of a run's tasks, with conditions, waits and approvals
 //	shard     placing, claiming, reporting and moving the attempts of a task
 //	call      tasks that run another job

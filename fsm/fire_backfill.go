@@ -87,22 +87,6 @@ func (v *View) LastRunFailed(k model.JobKey, t model.Time) bool {
 	return !v.isUnderWay(f, b) && lastResult(f, b) == model.RunFailed
 }
 
-// isUnderWay reports whether a run for a time is queued or active, given its row and its request. Both may be nil.
-func (v *View) isUnderWay(f *model.Fire, b *model.Backfill) bool {
-	return f != nil && v.RunActive(f.RunID) || b != nil && (b.Queued || v.RunActive(b.RunID))
-}
-
-// lastResult returns how the latest run for a time has ended, given its row and its request. Both may be nil.
-func lastResult(f *model.Fire, b *model.Backfill) model.RunState {
-	switch {
-	case b != nil && b.Result != "" && (f == nil || b.EndedAt == 0 || b.EndedAt >= f.EndedAt):
-		return b.Result
-	case f != nil:
-		return f.Result
-	}
-	return ""
-}
-
 // BackfillsBlocked explains why the queued times of a job cannot start, and how to continue. It returns "" if none
 // is queued, or if they only wait for their turn.
 func (v *View) BackfillsBlocked(k model.JobKey) string {
@@ -304,6 +288,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 			params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
 			giveParams(run, version.Spec(), params, nil)
 			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
+			run.Side = c.isSideRequest(version.Spec(), b.Given.Params, b.Schedules)
 		}
 		run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another

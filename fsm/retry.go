@@ -254,7 +254,7 @@ func redone(c *change, old *model.RunTask, hangs int, whole bool) *model.RunTask
 	}
 	if !whole && (old.Made > 0 || old.Again == againRest) {
 		rt.Again, rt.Done, rt.Nodes, rt.StartedAt = againRest, done, old.Nodes, old.StartedAt
-		rt.Executors, rt.OmitsDrained = old.Executors, old.OmitsDrained
+		rt.Executors, rt.OmitsDrained, rt.IdleCalls = old.Executors, old.OmitsDrained, old.IdleCalls
 		rt.Output, rt.Unread, rt.Items, rt.Listed = old.Output, old.Unread, old.Items, old.Listed
 		rt.LeftOut, rt.Masked, rt.LessTrusted = old.LeftOut, old.Masked, old.LessTrusted
 	} else {

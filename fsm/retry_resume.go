@@ -209,6 +209,8 @@ func succeedLate(c *change, run *model.Run, at model.Time) {
 	stats := c.statsFor(r.JobKey())
 	countEnd(c, stats, &r)
 	c.putStats(stats)
-	startFollowers(c, &r, at)
+	if r.DidRegularWork() {
+		startFollowers(c, &r, at)
+	}
 	withdrawRepeat(c, repeat, &r, at)
 }

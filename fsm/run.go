@@ -182,7 +182,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	case r.TasksFailed > 0:
 		r.State = model.RunFailed
 	default:
-		r.State = model.RunSucceeded
+		r.State, r.Idle = model.RunSucceeded, c.isIdle(&r)
 	}
 	if c.supports(model.FeatureCauses) {
 		explainFailure(c, &r)
@@ -196,10 +196,10 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
 	notifyEnd(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
-	if r.State == model.RunSucceeded {
+	if r.DidRegularWork() {
 		startFollowers(c, &r, at)
-		withdrawRepeat(c, repeat, &r, at)
 	}
+	withdrawRepeat(c, repeat, &r, at)
 }
 
 // endOfStopped returns the end time of a run that was cancelled or has timed out. The result is never before the

@@ -83,6 +83,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
 	c.noteGivenParams(run, cmd)
+	run.Side = c.startsSideRun(cmd, spec)
 	c.setStarter(run, c.starterOf(cmd))
 	if cmd.NotBefore != 0 {
 		err = c.delay(run, cmd.NotBefore)

@@ -239,7 +239,7 @@ func (v *View) WaitCause(s *model.Shard) *model.Cause {
 // RunFor returns the newest kept run of a job that has the given run.time, or nil. It may visit all of the job's runs.
 func (v *View) RunFor(job model.JobKey, t model.Time) *model.Run {
 	for r := range v.RunsBack(job) {
-		if r.RunTime() == t && !r.NeverRan() {
+		if r.RunTime() == t && !r.NeverRan() && !r.Side {
 			return r
 		}
 	}

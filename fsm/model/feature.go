@@ -428,4 +428,9 @@ const (
 	FeatureRestoredArchive Feature = 11
 	// FeatureRestoreKeepsErasures keeps a restore from bringing back the runs that the cluster has erased.
 	FeatureRestoreKeepsErasures Feature = 11
+	// FeatureDoneRule distinguishes side runs and idle runs, and ends a failure only when the tasks that had failed have
+	// succeeded. It also lets a run that was given its time count for that time.
+	FeatureDoneRule Feature = 11
+	// FeatureResumingHeals makes up a failed time by resuming its run, and lets a time that falls due meanwhile wait.
+	FeatureResumingHeals Feature = 11
 )

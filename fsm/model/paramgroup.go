@@ -101,6 +101,25 @@ func (s *JobSpec) GroupOfSchedule(schedule int) ParamGroup {
 	return newParamGroup(names, s.scheduledParams(schedule))
 }
 
+// StartsByItself reports whether the job has a schedule, follows other jobs, or has a trigger other than a call.
+func (s *JobSpec) StartsByItself() bool {
+	return len(s.Schedules)+len(s.After) > 0 || slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind != TriggerCall })
+}
+
+// HasRegularRunsIn reports whether runs that are not side runs can belong to a group.
+func (s *JobSpec) HasRegularRunsIn(g ParamGroup) bool {
+	if !s.StartsByItself() {
+		return true
+	}
+	for i := range s.Schedules {
+		if g.Includes(s.scheduledParams(i)) {
+			return true
+		}
+	}
+	defaults, _ := s.ResolveLoggedParams(nil) // such a job has a default for each param
+	return g.Includes(defaults)
+}
+
 // HasGroup reports whether the job still distinguishes the runs of a group, which may be that of an earlier version.
 func (s *JobSpec) HasGroup(g ParamGroup) bool {
 	for name, value := range g.Params { // order does not matter: all values must match

@@ -228,9 +228,22 @@ type Run struct {
 	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
 	// ErrorLine is the error_line of the attempt that has made the run fail.
 	ErrorLine string `codec:"el,omitempty" json:"error_line,omitempty"`
+	// Side is true if a person gave the run other params than the job uses when it starts by itself, or if such a run has
+	// called it. Its success starts no follower, satisfies no wait, and ends no other failure.
+	Side bool `codec:"si,omitempty" json:"side,omitempty"`
+	// Idle is true if the run has succeeded without doing any work, because all of its tasks were skipped. It starts no
+	// follower, and does not show that a failure is fixed.
+	Idle bool `codec:"il,omitempty" json:"idle,omitempty"`
+	// Healing is set if the queue of heal and backfill has resumed the run.
+	Healing bool `codec:"he,omitempty" json:"-"`
+	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up.
+	WaitsForMakeUp bool `codec:"wm,omitempty" json:"-"`
 	// Archived is true if the run was read from the archive. Such a run cannot be retried.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }
+
+// DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
+func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
 
 // StarterName returns StartedBy without the note that the name is unverified. If the job has started the run by itself,
 // it returns the trigger.

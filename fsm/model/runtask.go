@@ -112,6 +112,13 @@ type RunTask struct {
 	// TookOffset corrects the time from StartedAt to EndedAt after a retry that has kept some shards. It subtracts the time
 	// for which the task stood failed, and adds the time by which StartedAt has moved.
 	TookOffset Duration `codec:"tk,omitempty" json:"-"`
+	// IdleCalls is the number of the task's calls whose run was idle.
+	IdleCalls int `codec:"ic,omitempty" json:"-"`
+}
+
+// DidWork reports whether the task has succeeded, other than by calls whose runs were all idle.
+func (t *RunTask) DidWork() bool {
+	return t.State == TaskSucceeded && (t.IdleCalls == 0 || t.IdleCalls < t.Done || t.MarkedDone != nil)
 }
 
 // Took returns the duration of an ended task without the time for which it stood failed. ok is false if it never started.

@@ -21,6 +21,18 @@ type Trouble struct {
 	MissedReason string `codec:"mr,omitempty"`
 	// UndoneFrom is the earliest scheduled time that has failed or was missed since the trouble began.
 	UndoneFrom Time `codec:"uf,omitempty"`
+	// Tasks lists the first tasks that have failed or timed out, and have not succeeded since.
+	Tasks []FailedTask `codec:"t,omitempty"`
+	// SideParams is set if only side runs have failed. It is the [ParamsDigest] of the latest one.
+	SideParams []byte `codec:"sp,omitempty"`
+}
+
+// FailedTask is a task that must succeed for a failure to recover.
+type FailedTask struct {
+	Name string `codec:"n"`
+	// For is the least [Run.Recency] of a run in which its success counts. The FailedFor of the trouble
+	// applies if that is earlier.
+	For Time `codec:"f"`
 }
 
 // IsOver reports whether neither a failure nor a missed time is left.

@@ -137,7 +137,6 @@ func (v *validator) paramName(path, name string) {
 
 func (v *validator) params(s *JobSpec) {
 	v.between("param", int64(len(s.Params)), 0, MaxParams)
-	startsByItself := len(s.Schedules)+len(s.After) > 0 || slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind != TriggerCall })
 	seen := map[string]bool{}
 	for i := range s.Params {
 		p := &s.Params[i]
@@ -149,7 +148,7 @@ func (v *validator) params(s *JobSpec) {
 		}
 		seen[variable] = true
 		v.param(path, p)
-		if p.Default == nil && startsByItself {
+		if p.Default == nil && s.StartsByItself() {
 			v.add(path+" default", "a job that starts by itself (schedule, after, repeat, a boot or a path) needs a default for each param")
 		}
 	}

@@ -103,7 +103,7 @@ func (f *jobFollower) runFor(job model.JobKey, t model.Time) *model.Run {
 	if f.runs[job] == nil {
 		f.runs[job] = map[model.Time]*model.Run{}
 		for r := range f.view.Runs(job) { // the newest comes last
-			if !r.NeverRan() && !r.Premature {
+			if !r.NeverRan() && !r.Premature && !r.Side {
 				f.runs[job][r.RunTime()] = r
 			}
 		}

@@ -1,0 +1,57 @@
+package fsm
+
+import "github.com/rota-scheduler/rota/fsm/model"
+
+// The files done*.go decide when work is done. Alerts, followers, waits, heal, backfill, health and "rota why" all call
+// them. docs/making-up.md describes the rule for users:
+//
+//  1. A side run changes nothing for the regular work of its job (done_run.go).
+//  2. Any other run counts for its run.time, whatever started it.
+//  3. An idle run has succeeded without doing any work (done_run.go).
+//  4. A time is done if the latest run that counts for it has succeeded, even if that run was idle (this file).
+//  5. A failure has recovered when a later success has run the tasks that had failed (done_recovery.go).
+//
+// Two rows describe a time: the ledger row that covers it, and the request that a person has made for it, if any.
+
+// UndoneAs returns the way in which the work of a time is undone by accident, such as [model.UndoneFailed]. It returns ""
+// if the work is done, under way or skipped on purpose, or if a restore has made that unknown. row is the ledger row that
+// covers the time, and b is the request for it. Both may be nil.
+func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
+	result := lastResult(row, b)
+	switch {
+	case v.isUnderWay(row, b) || result == model.RunSucceeded:
+		return ""
+	case result == model.RunFailed:
+		return model.UndoneFailed
+	case b != nil && b.Result == model.RunCancelled:
+		run := v.Run(b.RunID)
+		restored := b.EndedAt == 0 || run != nil && run.Failure.Is(model.CauseRestored)
+		if restored || b.Healed || row != nil && row.Result == model.RunSucceeded {
+			return ""
+		}
+		return model.UndoneCancelled
+	case row == nil:
+		return ""
+	case result == model.RunCancelled && row.Failure.IsCancelledOnRequest():
+		return model.UndoneCancelled
+	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row):
+		return model.UndoneMissed
+	}
+	return ""
+}
+
+// isUnderWay reports whether a run for a time is queued or active, given its row and its request. Both may be nil.
+func (v *View) isUnderWay(f *model.Fire, b *model.Backfill) bool {
+	return f != nil && v.RunActive(f.RunID) || b != nil && (b.Queued || v.RunActive(b.RunID))
+}
+
+// lastResult returns how the latest run for a time has ended, given its row and its request. Both may be nil.
+func lastResult(f *model.Fire, b *model.Backfill) model.RunState {
+	switch {
+	case b != nil && b.Result != "" && (f == nil || b.EndedAt == 0 || b.EndedAt >= f.EndedAt):
+		return b.Result
+	case f != nil:
+		return f.Result
+	}
+	return ""
+}

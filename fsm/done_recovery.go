@@ -1,0 +1,126 @@
+package fsm
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file decides what a successful run does to the failures and missed times of its job.
+
+// maxFailedTasks bounds the tasks that a trouble remembers.
+const maxFailedTasks = 16
+
+// recovery is the effect of a successful run on one trouble.
+type recovery struct {
+	// left is the part of the trouble that remains. It is nil if the run belongs to another group, or is too old to
+	// change anything.
+	left *model.Trouble
+	// doubt explains why the run does not show that the failure is fixed. It is empty if the run shows that.
+	doubt string
+}
+
+// recoveryBy returns the effect of the successful run r on the trouble t.
+func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run) recovery {
+	switch {
+	case r.Recency() < t.FailedFor || !t.Group.Includes(r.Params) || t.Group.ID == "" && !endsStall(stats, r):
+		return recovery{}
+	case r.Side && !v.repeatsSideRun(t, r):
+		return recovery{}
+	}
+	left := &model.Trouble{Group: t.Group, UndoneFrom: t.UndoneFrom}
+	if r.Recency() < t.MissedFor || r.Side {
+		left.MissedAt, left.MissedFor, left.MissedReason = t.MissedAt, t.MissedFor, t.MissedReason
+	}
+	tasks := v.unrepairedTasks(t, r)
+	if t.FailedInRow == 0 || len(tasks) == 0 && !r.Idle {
+		return recovery{left: left}
+	}
+	doubt, failedFor := "run "+r.ID+" skipped all tasks", t.FailedFor
+	if len(tasks) > 0 {
+		doubt = "run " + r.ID + " skipped task " + tasks[0].Name + ", which had failed"
+		failedFor = min(failedFor, slices.MaxFunc(tasks, func(a, b model.FailedTask) int { return cmp.Compare(a.For, b.For) }).For)
+	}
+	if !closesFailure(t, r, failedFor) {
+		left.FailedInRow, left.FailingSince, left.RunID, left.SideParams = t.FailedInRow, t.FailingSince, t.RunID, t.SideParams
+		left.FailedFor, left.Tasks = failedFor, tasks
+	}
+	return recovery{left: left, doubt: doubt}
+}
+
+// closesFailure reports whether a run ends a failure although it has skipped the tasks that had failed. That is the case
+// if it was for the failed time itself, or if it is a later time of the job: its schedule may not run these tasks again for
+// a long time, and the ledger keeps the failed time.
+func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
+	isLaterTime := r.FireTime() != 0 && !r.ByHand()
+	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.SideParams != nil)
+}
+
+// repeatsSideRun reports whether the failure in t is one that the side run r can end: that of side runs with the same
+// parameters, or that of a group to which only side runs belong.
+func (v *View) repeatsSideRun(t *model.Trouble, r *model.Run) bool {
+	return bytes.Equal(t.SideParams, model.ParamsDigest(r.Params)) || !v.Spec(r).HasRegularRunsIn(t.Group)
+}
+
+// unrepairedTasks returns the failed tasks of a trouble that an ended run of its group has not shown to work.
+func (v *View) unrepairedTasks(t *model.Trouble, r *model.Run) []model.FailedTask {
+	return slices.DeleteFunc(slices.Clone(t.Tasks), func(failed model.FailedTask) bool {
+		rt := v.Task(r.ID, failed.Name)
+		return r.Recency() >= min(failed.For, t.FailedFor) && (rt == nil || rt.DidWork() || v.handlesFailure(r, failed.Name))
+	})
+}
+
+// handlesFailure reports whether a task runs only after another one has failed, so that no successful run includes it.
+func (v *View) handlesFailure(r *model.Run, task string) bool {
+	version := v.Version(r.JobKey(), r.Version)
+	return version != nil && version.Task(task).RunIf == model.RunIfAnyFailed
+}
+
+// forgetRepairedTasks returns t without the tasks that a run has shown to work, although it does not end the failure.
+func (v *View) forgetRepairedTasks(t *model.Trouble, r *model.Run) *model.Trouble {
+	if len(t.Tasks) == 0 || r.Side || !t.Group.Includes(r.Params) {
+		return t
+	}
+	left := *t
+	left.Tasks = v.unrepairedTasks(t, r)
+	return &left
+}
+
+// noteFailedTasks records in a copy of a trouble what a success must repeat to end the failure of r. The trouble must not
+// count r yet.
+func (v *View) noteFailedTasks(t *model.Trouble, r *model.Run) {
+	switch {
+	case !v.supports(model.FeatureDoneRule):
+		return
+	case !r.Side:
+		t.SideParams = nil
+	case t.FailedInRow == 0 || t.SideParams != nil:
+		t.SideParams = model.ParamsDigest(r.Params)
+	}
+	t.Tasks = slices.Clone(v.forgetRepairedTasks(t, r).Tasks)
+	for rt := range v.Tasks(r.ID) {
+		timedOut := r.TimedOut && rt.State == model.TaskCancelled && rt.StartedAt != 0
+		if rt.State != model.TaskFailed && !timedOut || v.handlesFailure(r, rt.Name) {
+			continue
+		}
+		failedFor := recencyAt(r, r.EndedAt)
+		if i := slices.IndexFunc(t.Tasks, func(known model.FailedTask) bool { return known.Name == rt.Name }); i >= 0 {
+			t.Tasks[i].For = max(t.Tasks[i].For, failedFor)
+		} else if len(t.Tasks) < maxFailedTasks {
+			t.Tasks = append(t.Tasks, model.FailedTask{Name: rt.Name, For: failedFor})
+		}
+	}
+}
+
+// ends reports whether the recovery ends an alert of its trouble's group.
+func (rec recovery) ends(a *model.Alert) bool {
+	switch a.Name {
+	case model.EventFailure:
+		return rec.left.FailedInRow == 0
+	case model.EventMissed:
+		return rec.left.MissedAt == 0
+	}
+	return true
+}
