@@ -17,6 +17,9 @@ func IsMissed(v *View, f *model.Fire) bool {
 	case model.ReasonMissed, model.ReasonLost:
 		return true
 	case model.ReasonOverlap: // under replace, a later run takes the place of an earlier one, as the owner wants it
+		if f.Upstream != nil { // under forbid, a follower's owner wants only the latest time to wait
+			return f.Cause.Is(model.CauseQueueFull)
+		}
 		version := v.Version(f.JobKey(), f.Version)
 		if version == nil {
 			return !f.Cause.Is(model.CauseReplaced)
@@ -45,7 +48,7 @@ func reportMissed(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 	case version == nil:
 	case run != nil:
 		group = version.Spec().GroupOfRun(run)
-	case due != 0:
+	case due != 0 || f.Upstream != nil:
 		group = version.Spec().GroupOfSchedules(due)
 	default:
 		group = version.Spec().GroupOfSchedule(f.Schedule)

@@ -66,7 +66,7 @@ func (c *change) durationOfLastSuccess(key model.JobKey) (took model.Duration) {
 
 // countDueFire is countDue for a fire that has just been given its outcome.
 func countDueFire(c *change, stats *model.JobStats, f *model.Fire, at model.Time) {
-	if f.Outcome != model.OutcomeRan && f.Reason != model.ReasonOverlap || !c.supports(model.FeatureStalls) {
+	if f.Outcome != model.OutcomeRan && f.Reason != model.ReasonOverlap || f.Upstream != nil || !c.supports(model.FeatureStalls) {
 		return
 	}
 	policy := model.OverlapPolicyOf(model.OverlapAllow)

@@ -18,7 +18,7 @@ var timesThatStay = map[string]string{
 	"JobStats.DiscardedUntil": "rewindJobs limits it", "JobStats.OtherSums.From": "a due time", "JobStats.OtherSums.Until": "rewindJobs limits it",
 	"JobStats.Troubled.MissedAt": "a due time", "JobStats.Troubled.UndoneFrom": "a due time",
 	"Backfill.Time": "a due time", "Backfill.Row": "a due time",
-	"Follow.Days.For": "a due time",
+	"Follow.Days.For": "a due time", "Follow.For": "a due time",
 }
 
 // eachTime calls visit for every time in a row, and allocates what is needed to reach it.

@@ -275,14 +275,14 @@ func useScheduleParams(run *model.Run, spec *model.JobSpec, set model.ScheduleSe
 	}
 }
 
-// decideOutcome records the outcome of the fire that created run. It does nothing if the run was not scheduled, or if
+// decideOutcome records the outcome of the fire that created run. It does nothing if the run has no fire, or if
 // the fire already has an outcome.
 func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.Time) {
-	if run.ScheduledAt == 0 {
+	if run.ScheduledAt == 0 && run.FollowedAt == 0 {
 		return
 	}
-	old := c.Fire(run.JobKey(), run.ScheduledAt)
-	if old == nil || old.Outcome != "" {
+	old := c.Fire(run.JobKey(), run.FireTime())
+	if old == nil || old.Outcome != "" || run.FollowedAt != 0 && old.RunID != run.ID {
 		return
 	}
 	f := *old
@@ -355,7 +355,7 @@ func keepResult(c *change, r *model.Run) {
 	if !result.Ended() {
 		result = ""
 	}
-	if r.Trigger != model.TriggerSchedule {
+	if !r.HasOwnFire() {
 		keepBackfillResult(c, r, result)
 	} else if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {
 		f := *old

@@ -23,6 +23,8 @@ type Follow struct {
 	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
 	// At is when that run ended.
 	At model.Time `codec:"at,omitempty" json:"at,omitzero"`
+	// For is the WorkTime of that run. It requires FeatureFollowerTimes.
+	For model.Time `codec:"f,omitempty" json:"-"`
 	// Days takes the place of RunID for a follower of the same day: the successes that no run has followed yet.
 	Days []Success `codec:"d,omitempty" json:"-"`
 }
@@ -90,40 +92,51 @@ func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
 // run of heal or backfill.
 func noteSuccess(c *change, f *Follow, s Success, past bool) {
 	noted := *f
+	if c.supports(model.FeatureFollowerTimes) {
+		noted = *makeRoomForSuccess(c, f, s, past)
+	}
 	if c.followsByDay(f.JobKey()) {
 		noted.addSuccess(s)
-	} else if noted.RunID = s.RunID; c.supports(model.FeatureDeferredFollowers) {
-		noted.At = s.At
+	} else {
+		noted.RunID = s.RunID
+		if c.supports(model.FeatureDeferredFollowers) {
+			noted.At = s.At
+		}
+		if c.supports(model.FeatureFollowerTimes) {
+			noted.For = s.For
+		}
 	}
 	c.putFollow(&noted)
 	if !c.supports(model.FeatureBacklog) {
 		s.For = 0 // older programs look the time up in the run
 	}
 	due := !past && c.supports(model.FeatureStalls) && successesFor(c, c.currentSpec(f.JobKey())) != nil
-	if startAfter(c, f.JobKey(), s, s.At); due {
+	if startAfter(c, f.JobKey(), s, past, s.At); due {
 		countDueEvent(c, f.JobKey(), s.At)
 	}
 	c.chargeFollower(f)
 }
 
 // startIfDue starts a run of a job if the jobs that it follows have succeeded since
-// its last run of this kind, as its after_when asks. What a job cannot take now, because it is paused or its
+// its last run of this kind, as its after_when asks. What a job cannot take now, because its queue is full or its
 // overlap policy forbids another run, stays noted: startIfDue is called again when
 // it is resumed, and at the end of each of its runs. latest is the run that has just
 // succeeded, if one has.
 func startIfDue(c *change, key model.JobKey, latest string, at model.Time) {
-	startAfter(c, key, Success{RunID: latest}, at)
+	startAfter(c, key, Success{RunID: latest}, false, at)
 }
 
 // startAfter is startIfDue for a success whose run may have left the history while the success was in the backlog.
-func startAfter(c *change, key model.JobKey, upstream Success, at model.Time) {
+func startAfter(c *change, key model.JobKey, upstream Success, past bool, at model.Time) {
 	job, latest := c.Job(key), upstream.RunID
-	if job == nil || job.Deleting || job.Paused {
+	if job == nil || job.Deleting || job.Paused && !c.supports(model.FeatureFollowerTimes) {
 		return
 	}
 	spec := c.Version(key, job.Version).Spec()
 	if spec.AfterWhen == model.AfterSameDay {
-		startDays(c, job, spec, at)
+		if !job.Paused { // the days wait in the entries, so that they start in order
+			startDays(c, job, spec, at)
+		}
 		return
 	}
 	successes := successesFor(c, spec)
@@ -134,19 +147,25 @@ func startAfter(c *change, key model.JobKey, upstream Success, at model.Time) {
 		if slices.ContainsFunc(successes, func(f *Follow) bool { return f.At == 0 }) {
 			return // from before format 3, when nothing was kept for later: it may be months old
 		}
-		latest = slices.MaxFunc(successes, func(a, b *Follow) int { return cmp.Compare(a.At, b.At) }).RunID
+		last := lastOf(successes)
+		latest, upstream.For = last.RunID, last.For
 	}
 	for _, f := range successes {
 		fresh := *f
-		fresh.RunID, fresh.At = "", 0
+		fresh.RunID, fresh.At, fresh.For = "", 0, 0
 		c.putFollow(&fresh)
 	}
-	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: cmp.Or(c.workTimeOf(latest), upstream.For)}, at) {
+	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: cmp.Or(c.workTimeOf(latest), upstream.For)}, past, at) {
 		return
 	}
 	for _, f := range successes {
 		c.putFollow(f)
 	}
+}
+
+// lastOf returns the entry whose success was noted last.
+func lastOf(successes []*Follow) *Follow {
+	return slices.MaxFunc(successes, func(a, b *Follow) int { return cmp.Compare(a.At, b.At) })
 }
 
 // workTimeOf returns the WorkTime of a run; unset if that is not known.
@@ -190,16 +209,22 @@ func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 }
 
 // startFollower makes a run of a job whose turn has come, and reports whether it
-// did: the overlap policy may forbid it for now.
-func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, at model.Time) bool {
-	origin := model.Origin{Trigger: model.TriggerAfter, UpstreamRunID: upstream.RunID, UpstreamAt: upstream.For, UpstreamDay: upstream.Day}
-	run := c.newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
+// did: the overlap policy may forbid it for now. The run for a success of heal or backfill, for which past is set,
+// waits for its turn instead.
+func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, past bool, at model.Time) bool {
+	if job.Paused && c.activeRunCount(job.Key()) >= MaxQueuedRuns {
+		return false
+	}
+	run := c.newFollowerRun(job, spec, upstream, at)
 	if before := c.Run(upstream.RunID); before != nil {
 		c.setStarter(run, JobAsStarter(before.Job))
 	} else if len(spec.After) == 1 { // the run has left memory while this job was busy
 		c.setStarter(run, JobAsStarter(spec.After[0]))
 	}
-	if admitEventRun(c, run) != nil {
+	if run.OverlapPolicy().Skips && c.supports(model.FeatureFollowerTimes) && (past || c.queuesFollowerRuns(job, spec)) {
+		run.Overlap = model.OverlapQueue
+	}
+	if admitRequestedRun(c, job, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {
 			return false
 		}
@@ -230,7 +255,7 @@ func noteAgain(c *change, run *model.Run, at model.Time) {
 		case now.AfterWhen == model.AfterSameDay:
 			noted.addSuccess(Success{RunID: run.UpstreamRunID, For: run.WorkTime(), At: at, Day: run.UpstreamDay})
 		default:
-			noted.RunID, noted.At = run.UpstreamRunID, at
+			noted.RunID, noted.At, noted.For = run.UpstreamRunID, at, run.FollowedAt
 		}
 		c.putFollow(&noted)
 	}

@@ -21,7 +21,7 @@ func followed(t *testing.T) *lab {
 	l.node("n1", 1)
 	l.put(spec("a", 0))
 	s := spec("b", 1)
-	s.After = []string{"a"}
+	s.After, s.RunOverlap = []string{"a"}, model.OverlapForbid
 	l.put(s)
 	return l
 }
@@ -65,8 +65,8 @@ func TestAfter(t *testing.T) {
 	checkInvariants(t, l.view())
 }
 
-// TestAfterIsKept: a success that its follower cannot take now, because it is at work
-// or paused, makes one run afterwards.
+// TestAfterIsKept: a success that its follower cannot take now, because it is at work,
+// makes one run afterwards.
 func TestAfterIsKept(t *testing.T) {
 	for _, c := range []struct {
 		name       string
@@ -75,7 +75,6 @@ func TestAfterIsKept(t *testing.T) {
 		cancelled int
 	}{
 		{"while it runs", func(l *lab) { l.took(l.start("b", "busy")) }, func(l *lab) { work(l, "busy", nil) }, 0},
-		{"while it is paused", func(l *lab) { l.pause("b", true) }, func(l *lab) { l.pause("b", false) }, 0},
 		{"behind a fire that had started", func(l *lab) {
 			l.fired("b", on("n1"))
 		}, func(l *lab) {

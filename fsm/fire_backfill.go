@@ -241,6 +241,8 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		f = c.Fire(key, t.Row)
 	}
 	switch {
+	case f.HadParams() && cmd.Given == nil: // a new run would get other params
+		return false
 	case t.Time <= 0 || t.Time > cmd.At, f != nil && c.RunActive(f.RunID), !cmd.selects(&c.View, key, t.Time, f):
 		return false
 	case f != nil && f.Healable() && f.Covers(t.Time):
@@ -280,7 +282,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
 		}
-		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}
+		origin := c.withFollowerTime(key, model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved})
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 		c.setStarter(run, b.By)
 		useScheduleParams(run, version.Spec(), b.Schedules)

@@ -106,10 +106,10 @@ func findShared(a, b Times, from, last model.Time, shared map[model.Time]bool) {
 	}
 }
 
-// ScheduleOf returns the block that made a row due; nil if its version is no longer kept.
+// ScheduleOf returns the block that made a row due; nil if its version is no longer kept, or an upstream run did.
 func (v *View) ScheduleOf(f *model.Fire) *model.Schedule {
 	version := v.Version(f.JobKey(), f.Version)
-	if version == nil || f.Schedule >= len(version.Spec().Schedules) {
+	if version == nil || f.Upstream != nil || f.Schedule >= len(version.Spec().Schedules) {
 		return nil
 	}
 	return &version.Spec().Schedules[f.Schedule]

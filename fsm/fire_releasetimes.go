@@ -171,8 +171,8 @@ func dropPrematureSuccesses(c *change, job model.JobKey, now model.Time) bool {
 	for old := range c.Followers(job) {
 		f := *old
 		f.Days = slices.DeleteFunc(slices.Clone(old.Days), premature)
-		if premature(Success{RunID: f.RunID}) {
-			f.RunID, f.At = "", 0
+		if premature(Success{RunID: f.RunID, For: f.For}) {
+			f.RunID, f.At, f.For = "", 0, 0
 		}
 		if f.RunID == old.RunID && len(f.Days) == len(old.Days) {
 			continue

@@ -56,13 +56,16 @@ func (v *View) renoted(old *Follow, spec *model.JobSpec) *Follow {
 	f := &Follow{Namespace: old.Namespace, Upstream: old.Upstream, Job: old.Job}
 	successes := old.Days
 	if old.RunID != "" {
-		successes = []Success{{RunID: old.RunID, For: cmp.Or(v.workTimeOf(old.RunID), old.At), At: old.At}}
+		successes = []Success{{RunID: old.RunID, For: cmp.Or(v.workTimeOf(old.RunID), old.For, old.At), At: old.At}}
 	}
 	for _, s := range successes {
 		if s.Day = ""; spec.AfterWhen == model.AfterSameDay {
 			f.Days = append(f.Days, s)
 		} else if s.At >= f.At {
 			f.RunID, f.At = s.RunID, s.At
+			if v.supports(model.FeatureFollowerTimes) {
+				f.For = s.For
+			}
 		}
 	}
 	return f
@@ -118,7 +121,7 @@ func startDays(c *change, job *model.Job, spec *model.JobSpec, at model.Time) {
 			return
 		}
 		before := useDay(c, spec, day.Day)
-		if job.Shadow || startFollower(c, job, spec, day, at) {
+		if job.Shadow || startFollower(c, job, spec, day, false, at) {
 			continue
 		}
 		for _, f := range before {

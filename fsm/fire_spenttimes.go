@@ -81,7 +81,7 @@ func (v *View) outcomesAhead(job *model.Job, now model.Time) (period model.Range
 		return period
 	}
 	for fire := range v.FiresFrom(job.Key(), now) {
-		if fire.Version != job.Version {
+		if fire.Version != job.Version && fire.Upstream == nil {
 			period = model.Range{From: cmp.Or(period.From, fire.ScheduledAt), To: max(period.To, fire.Last()+1)}
 		}
 	}

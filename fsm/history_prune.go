@@ -104,7 +104,7 @@ func dropFire(c *change, f *model.Fire, stats *model.JobStats, now model.Time) {
 func (v *View) fireExpired(f *model.Fire, now model.Time, keep model.Duration) bool {
 	t := f.ScheduledAt
 	if v.supports(model.FeatureFireRangeRetention) {
-		t = f.Last()
+		t = max(f.Last(), f.DueAt())
 	}
 	return f.Outcome != "" && v.Outlived(t, now, keep)
 }
@@ -160,10 +160,11 @@ func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 
 func (v *View) hasPrunableFire(history model.History, exempt *exemptions) bool {
 	for f := range v.Fires(exempt.job) {
-		if !v.fireExpired(f, exempt.now, history.KeepOutcomesFor()) {
+		expired := v.fireExpired(f, exempt.now, history.KeepOutcomesFor())
+		if !expired && (f.Upstream == nil || !v.Outlived(f.ScheduledAt, exempt.now, history.KeepOutcomesFor())) {
 			break
 		}
-		if !exempt.keepsFire(f) {
+		if expired && !exempt.keepsFire(f) {
 			return true
 		}
 	}

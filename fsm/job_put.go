@@ -17,6 +17,7 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 		if versions[i], err = newVersion(c, &cmd.Jobs[i].Spec, cmd.At); err != nil {
 			return nil, err
 		}
+		versions[i].InheritsZone = cmd.Jobs[i].InheritsZone && c.supports(model.FeatureInheritedZones)
 		if err := cmp.Or(checkPut(c, &cmd.Jobs[i], cmd.At), c.checkStaysBound(versions[i])); err != nil {
 			return nil, err
 		}

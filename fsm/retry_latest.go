@@ -110,7 +110,7 @@ func errNotDue(run *model.Run) error {
 func (v *View) latestRunFor(r *model.Run) (id string, result model.RunState) {
 	switch t := r.FireTime(); {
 	case t == 0:
-	case r.Trigger == model.TriggerSchedule:
+	case r.HasOwnFire():
 		if f := v.Fire(r.JobKey(), t); f != nil {
 			return f.RunID, f.Result
 		}
@@ -129,7 +129,7 @@ func adoptTime(c *change, r *model.Run) {
 	if other == "" || other == r.ID || result == model.RunSucceeded || c.RunActive(other) || !c.supports(model.FeatureOriginRules) {
 		return
 	}
-	if r.Trigger != model.TriggerSchedule {
+	if !r.HasOwnFire() {
 		linkBackfill(c, c.Backfill(r.JobKey(), r.For), r.ID)
 		return
 	}

@@ -24,6 +24,8 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	if run.UpstreamRunID != "" && run.RetryOf == "" {
 		inheritTimes(c, run)
 	}
+	inheritZone(c, run, spec)
+	recordFollowerTime(c, run)
 	run.HasSensitive = spec.HasSensitive() || run.Masked != nil && c.hasSensitive(cmp.Or(run.RetryOf, run.UpstreamRunID))
 	reserveShards(run, spec)
 	setLastSuccess(c, run)

@@ -173,6 +173,8 @@ func lastSuccessInLedger(c *change, r *model.Run, found, limit model.Time) model
 // same job has the same jitter if its only schedule has the same setting.
 func (v *View) runTimeOfFire(f *model.Fire, peer *model.Run) model.Time {
 	switch sched, own := v.ScheduleOf(f), v.Spec(peer).Schedules; {
+	case f.Upstream != nil:
+		return f.ScheduledAt.Add(f.Upstream.TimeOffset)
 	case sched == nil:
 	case sched.Jitter == 0:
 		return f.ScheduledAt

@@ -199,7 +199,7 @@ func TestNothingOfADeletedJobIsArmed(t *testing.T) {
 }
 
 // TestFollowersGetSuccessesInOrder: a second success waits for the first, a follower that is paused meanwhile keeps its
-// success, and a follower that is created meanwhile gets none.
+// successes, and a follower that is created meanwhile gets none.
 func TestFollowersGetSuccessesInOrder(t *testing.T) {
 	l := labWithNodes(t)
 	upstream := overlapping()
@@ -217,7 +217,7 @@ func TestFollowersGetSuccessesInOrder(t *testing.T) {
 	l.pause(paused, true)
 	l.finishBacklog()
 	l.pause(paused, false)
-	for job, want := range map[string][]string{last: {"r0", "r1"}, paused: {"r1"}, "late": nil} {
+	for job, want := range map[string][]string{last: {"r0", "r1"}, paused: {"r0", "r1"}, "late": nil} {
 		var got []string
 		for r := range l.view().Runs(key(job)) {
 			if got = append(got, r.UpstreamRunID); r.UpstreamAt != start {

@@ -95,7 +95,7 @@ func (s *restoration) adapt(obj any) {
 		}
 	case *Follow:
 		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since
-			row.RunID, row.At, row.Days = "", 0, nil
+			row.RunID, row.At, row.For, row.Days = "", 0, 0, nil
 		}
 	case *model.Watch: // events since the backup may have had their runs
 		row.Epoch, row.Since, row.Marks = row.Epoch+1, s.cmd.At, nil
@@ -369,20 +369,30 @@ func (s *restoration) settleFires() {
 		if run == nil {
 			continue // without history
 		}
+		if s.staysHeld(run) {
+			continue
+		}
 		if s.mayHaveStarted(run) {
 			decideOutcome(s.change, run, model.OutcomeRan, model.ReasonRestored, s.cmd.At)
 			continue
 		}
 		decideOutcome(s.change, run, model.OutcomeSkipped, model.ReasonRestored, s.cmd.At)
-		s.deleteRun(run.ID)
+		if run.FollowedAt == 0 {
+			s.deleteRun(run.ID)
+		}
 	}
+}
+
+// staysHeld reports whether a run is kept for the resume of a paused follower, which is to catch up.
+func (s *restoration) staysHeld(r *model.Run) bool {
+	return s.cmd.CatchUp && r.Held && r.Trigger == model.TriggerAfter && r.FollowedAt != 0 && len(r.WaitsFor) == 0 && !s.anyBegun(r.ID)
 }
 
 // decideAgain forgets a fire and its run, and has the schedule come to it once more. It
 // reports whether there still is that schedule.
 func (s *restoration) decideAgain(f *model.Fire) bool {
 	cur := s.cursor(f.JobKey(), f.Schedule)
-	if cur == nil || cur.Version != f.Version {
+	if cur == nil || cur.Version != f.Version || f.Upstream != nil {
 		return false
 	}
 	if !s.cmd.NoHistory {
@@ -402,15 +412,17 @@ func (s *restoration) decideAgain(f *model.Fire) bool {
 // backup.
 func (s *restoration) mayHaveStarted(r *model.Run) bool {
 	gate := s.Shard(r.ID, r.Gate, 0)
-	return r.Opened || gate != nil && (gate.Known || gate.Maybe || gate.State.Held() && r.NotBefore <= s.result.CreatedAt)
+	return r.Opened && !(r.Held && r.FollowedAt != 0) || gate != nil && (gate.Known || gate.Maybe || gate.State.Held() && r.NotBefore <= s.result.CreatedAt)
 }
 
 // endRuns ends what was active: nobody knows what has become of it since.
 func (s *restoration) endRuns() {
 	why := s.text(textActiveInBackup, s.result.CreatedAt)
 	for r := range s.AllActiveRuns() {
-		s.endRun(r, why)
-		s.result.Ended++
+		if !s.staysHeld(r) {
+			s.endRun(r, why)
+			s.result.Ended++
+		}
 	}
 	for r := range s.AllDelayedRuns() {
 		if r.NotBefore <= s.cmd.At && !s.cmd.CatchUp {

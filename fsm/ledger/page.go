@@ -38,6 +38,11 @@ func (e Entry) JobKey() model.JobKey { return e.page.Job }
 // Row unpacks the row, in about 0.3 µs, or 2 µs if it has a cause.
 func (e Entry) Row() *model.Fire { return e.page.Row(int(e.place)) }
 
+// HasFollowerRun reports whether the row stands for the time of an upstream run, and has a run.
+func (e Entry) HasFollowerRun() bool {
+	return e.page.kinds[e.place]&whole != 0 && e.Class.Outcome() != model.OutcomeSkipped && e.Row().Upstream != nil
+}
+
 // Last returns the last time that the row stands for.
 func (e Entry) Last() model.Time {
 	if !e.Many {

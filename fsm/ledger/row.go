@@ -50,7 +50,7 @@ func pack(body []byte, f *model.Fire) (kind, []byte) {
 	if f.Late() {
 		k |= late
 	}
-	if plain, ok := appendPlain(body, f); ok && k&many == 0 {
+	if plain, ok := appendPlain(body, f); ok && k&many == 0 && f.Upstream == nil {
 		// The short form is used only if it gives back every field, including fields that are added later.
 		read := unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):])
 		if read == *f {

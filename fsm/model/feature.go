@@ -433,4 +433,10 @@ const (
 	FeatureDoneRule Feature = 11
 	// FeatureResumingHeals makes up a failed time by resuming its run, and lets a time that falls due meanwhile wait.
 	FeatureResumingHeals Feature = 11
+	// FeatureFollowerTimes records the times of followers in their ledgers, and holds a run for each time during a pause.
+	FeatureFollowerTimes Feature = 11
+	// FeatureInheritedZones lets a job without a time zone use the zone of the run that started it.
+	FeatureInheritedZones Feature = 11
+	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.
+	FeaturePassedTimes Feature = 11
 )

@@ -70,8 +70,38 @@ type Fire struct {
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
 	// RetryWait is the time between started_at and ended_at for which the run stood failed before it was retried.
 	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
+	// Upstream is set if the time is not a scheduled one, but that of an upstream run which the job follows. The field
+	// schedule then has no meaning.
+	Upstream *FireUpstream `codec:"up,omitempty" json:"upstream,omitempty"`
 	// Archived is true if the outcome was read from the archive. Such a time cannot be healed, but it can be backfilled.
 	Archived bool `codec:"-" json:"archived,omitempty"`
+}
+
+// FireUpstream describes the run of another job whose time a follower has inherited.
+type FireUpstream struct {
+	// RunID is the ID of the upstream run.
+	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
+	// DueAt is the time at which the follower became due.
+	DueAt Time `codec:"at" json:"due_at"`
+	// Day is the day for which the upstream jobs succeeded. It is set if the job's after_when is same_day.
+	Day string `codec:"d,omitempty" json:"day,omitempty"`
+	// HadParams is true if a notify block gave parameters to the run. Only a retry can repeat it with the same values.
+	HadParams bool `codec:"p,omitempty" json:"had_params,omitempty"`
+	// Zone, TimeOffset and Moved are as in [Origin]. They give a later run for the time the same run.time.
+	Zone       string   `codec:"z,omitempty" json:"-"`
+	TimeOffset Duration `codec:"o,omitempty" json:"-"`
+	Moved      Duration `codec:"m,omitempty" json:"-"`
+}
+
+// HadParams reports whether a notify block gave parameters to the fire's run. f may be nil.
+func (f *Fire) HadParams() bool { return f != nil && f.Upstream != nil && f.Upstream.HadParams }
+
+// DueAt returns when the job became due. For a follower, that is later than the time that it is due for.
+func (f *Fire) DueAt() Time {
+	if f.Upstream != nil {
+		return f.Upstream.DueAt
+	}
+	return f.ScheduledAt
 }
 
 // Last returns the last scheduled time that the row covers.
@@ -89,7 +119,7 @@ func (f *Fire) Times() int {
 func (f *Fire) Covers(t Time) bool { return f.ScheduledAt <= t && t <= f.Last() }
 
 // Late reports whether the fire's run started late.
-func (f *Fire) Late() bool { return f.StartedAt > f.ScheduledAt.Add(LateAfter) }
+func (f *Fire) Late() bool { return f.StartedAt > f.DueAt().Add(LateAfter) }
 
 // Healable reports whether the row's scheduled time has had no run. A time that occurred twice is not healable, because
 // it was decided at its first occurrence.

@@ -127,10 +127,12 @@ type JobSpec struct {
 	Params []Param `codec:"p,omitempty" json:"params,omitempty"`
 	// After lists jobs of the same namespace whose successes start a run of this job, as after_when specifies.
 	After []string `codec:"af,omitempty" json:"after,omitempty"`
-	// AfterWhen determines when the jobs in after start a run: all (the default) when each has succeeded since the last
-	// such run, any after every success, or same_day when each has succeeded for the same day.
+	// AfterWhen determines when the jobs in after start a run: all when each has succeeded since the last such run, any
+	// after every success, or same_day when each has succeeded for the same day. It is required if after lists several
+	// jobs, or if the job also has a schedule.
 	AfterWhen string `codec:"aw,omitempty" json:"after_when,omitempty"`
-	// AfterTimezone is the IANA time zone of the days for same_day. Defaults to UTC.
+	// AfterTimezone is the IANA time zone of the days for same_day. Defaults to the job's time zone, or else to the
+	// zone of the upstream schedules.
 	AfterTimezone string `codec:"az,omitempty" json:"after_timezone,omitempty"`
 	// ExpectedDuration is the normal duration of a run. A run that takes longer causes the event slow.
 	ExpectedDuration Duration `codec:"ed,omitempty" json:"expected_duration,omitempty"`
@@ -156,7 +158,8 @@ type JobSpec struct {
 	// Paused pauses the job when a version that adds this field is applied. Applying a version that removes the field
 	// resumes the job.
 	Paused bool `codec:"pau,omitempty" json:"paused,omitempty"`
-	// Timezone is the IANA time zone of run.time and of the date functions, and the default zone of the schedules.
+	// Timezone is the IANA time zone of run.time and of the date functions, and the default zone of the schedules. A job
+	// without either uses the zone of the run that started it, or UTC.
 	//
 	// See [JobSpec.Zone].
 	Timezone string `codec:"tz,omitempty" json:"timezone,omitempty"`

@@ -21,6 +21,9 @@ type Origin struct {
 	UpstreamRunID string
 	UpstreamAt    Time
 	UpstreamDay   string
+	// FollowedAt is set if the run is for a time in a follower's ledger, and Zone if it has inherited its time zone.
+	FollowedAt Time
+	Zone       string
 	// Node is the ID of the node whose boot or path started the run, or for which it was called.
 	Node string
 	// RetryOf is the run that this run repeats with a newer version of the job, and Series is its SeriesKey.
@@ -36,7 +39,7 @@ func OriginOf(r *Run) Origin {
 	return Origin{
 		Trigger: r.Trigger, ScheduledAt: r.ScheduledAt, For: r.For, Jitter: r.Jitter,
 		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin,
-		RetryOf: r.RetryOf, Series: r.Series, TimeOffset: r.TimeOffset, Moved: r.Moved,
+		RetryOf: r.RetryOf, Series: r.Series, TimeOffset: r.TimeOffset, Moved: r.Moved, FollowedAt: r.FollowedAt, Zone: r.InheritedZone,
 	}
 }
 
@@ -45,13 +48,14 @@ func (r *Run) SetOrigin(o Origin) {
 	r.Trigger, r.ScheduledAt, r.For, r.Jitter = o.Trigger, o.ScheduledAt, o.For, o.Jitter
 	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node
 	r.RetryOf, r.Series, r.TimeOffset, r.Moved = o.RetryOf, o.Series, o.TimeOffset, o.Moved
+	r.FollowedAt, r.InheritedZone = o.FollowedAt, o.Zone
 }
 
 // OriginOfRetry returns the origin of a new run that repeats r. It has the same trigger, time, day and node.
 func OriginOfRetry(r *Run) Origin {
 	o := OriginOf(r)
 	o.ScheduledAt, o.For, o.RetryOf, o.Series = 0, r.FireTime(), r.ID, r.SeriesKey()
-	if o.For == 0 {
+	if r.ScheduledTime() == 0 {
 		o.UpstreamAt = r.WorkTime()
 	}
 	return o
@@ -139,10 +143,10 @@ func (r *Run) ByHand() bool {
 
 // DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
 // that run. A run for a past time, for another day, or for an event on another node has work of its own. The retry of
-// an old run does not do the work of a newer one. A run that another job has called, or that was given its time,
+// an old run, or a follower's run for an old time, does not do the work of a newer one. A run that another job has called, or that was given its time,
 // also has work of its own.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
-	if r.RetryOf != "" && r.Recency() < earlier.Recency() || earlier.Caller != nil {
+	if (r.RetryOf != "" || r.FollowedAt != 0) && r.Recency() < earlier.Recency() || earlier.Caller != nil {
 		return false
 	}
 	if (r.hasGivenTime() || earlier.hasGivenTime()) && r.RunTime() != earlier.RunTime() {
@@ -181,13 +185,28 @@ func (r *Run) TimeValue(name string) (Time, bool) {
 	return r.RunTime(), name == RunTimeReference
 }
 
-// FireTime returns the scheduled time whose work the run does. It is unset if there is none.
-func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
+// FireTime returns the time in the job's ledger whose work the run does: a scheduled time, or the time of an upstream
+// run. It is unset if there is none.
+func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For, r.FollowedAt) }
+
+// ScheduledTime is like FireTime, but is unset for the time of an upstream run.
+func (r *Run) ScheduledTime() Time {
+	if r.FollowedAt != 0 {
+		return 0
+	}
+	return r.FireTime()
+}
+
+// HasOwnFire reports whether the run's result belongs in the ledger row of its FireTime, rather than in the request of a
+// heal or backfill.
+func (r *Run) HasOwnFire() bool {
+	return r.Trigger == TriggerSchedule || r.FollowedAt != 0 && (r.Trigger == TriggerAfter || r.Trigger == TriggerNotify)
+}
 
 // WorkTime returns the time whose day the run counts for: its fire time before jitter, the WorkTime of the run that it
 // follows, or the time of its creation.
 func (r *Run) WorkTime() Time {
-	if t := r.FireTime(); t != 0 {
+	if t := r.ScheduledTime(); t != 0 {
 		return t.Add(-r.Jitter)
 	}
 	return cmp.Or(r.UpstreamAt, r.CreatedAt)

@@ -70,7 +70,7 @@ func (s *JobSpec) GroupOfRun(r *Run) ParamGroup {
 	if len(names) == 0 {
 		return newParamGroup(s.OverlapBy, r.Params)
 	}
-	scheduled := r.FireTime() != 0 && !r.ParamsGiven
+	scheduled := r.ScheduledTime() != 0 && !r.ParamsGiven
 	for i := 0; i < len(s.Schedules) && !scheduled; i++ {
 		params := s.scheduledParams(i)
 		scheduled = !slices.ContainsFunc(names, func(name string) bool { return r.Params[name] != params[name] })

@@ -27,6 +27,17 @@ type PutJob struct {
 	MustBeNew bool `codec:"mn,omitempty"`
 	// Local is empty, or holds [Cursor.Local] for each time in Next. It needs [FeatureLocalTimes].
 	Local []Time `codec:"lo,omitempty"`
+	// InheritsZone sets [JobVersion.InheritsZone]. It needs [FeatureInheritedZones].
+	InheritsZone bool `codec:"iz,omitempty"`
+	// Passed lists the times of Spec that the update moves from the future into the past, so that they would get no run.
+	// It needs [FeaturePassedTimes].
+	Passed []PassedTime `codec:"ps,omitempty"`
+}
+
+// PassedTime is a past time of one of a job's schedules.
+type PassedTime struct {
+	Time     Time `codec:"t"`
+	Schedule int  `codec:"s,omitempty"`
 }
 
 // JobExists returns the error for a job that was to be created and exists already.

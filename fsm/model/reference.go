@@ -128,7 +128,7 @@ func (r *Run) Value(name string) (string, bool) {
 	case "run.version":
 		return strconv.FormatUint(r.Version, 10), true
 	case "run.scheduled_at":
-		return r.FireTime().String(), true
+		return r.ScheduledTime().String(), true
 	case "run.trigger":
 		return r.Trigger, true
 	case "run.upstream_id":

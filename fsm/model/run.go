@@ -159,6 +159,10 @@ type Run struct {
 	LateAt Time `codec:"lt,omitempty" json:"-"`
 	// UpstreamAt is the WorkTime of the run that this run follows.
 	UpstreamAt Time `codec:"ua,omitempty" json:"-"`
+	// FollowedAt is the key of the ledger row for the time that a follower's run is for; see [Run.FireTime].
+	FollowedAt Time `codec:"fw,omitempty" json:"-"`
+	// InheritedZone is the time zone of run.time if the job has none; see [JobSpec.ZoneOfRun].
+	InheritedZone string `codec:"iz,omitempty" json:"-"`
 	// UpstreamDay is the day, such as 2026-03-01, for which the preceding jobs succeeded. It is set if the job's
 	// after_when is same_day.
 	UpstreamDay string `codec:"ud,omitempty" json:"upstream_day,omitempty"`

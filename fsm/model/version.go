@@ -24,6 +24,9 @@ type JobVersion struct {
 	// Precursor is set if only a calendar changed with this version. It is the last version whose content differs in
 	// more than calendars, and is kept for a rollback.
 	Precursor uint64 `codec:"pr,omitempty" json:"-"`
+	// InheritsZone is set if runs use the time zone of the run that started them. It is unset if the job has a zone or a
+	// schedule, and in versions from before [FeatureInheritedZones], which use UTC.
+	InheritsZone bool `codec:"iz,omitempty" json:"-"`
 }
 
 // Limits of sources, in bytes. A source text that exceeds them is omitted, and the job is applied without it.
@@ -98,7 +101,7 @@ func (v *JobVersion) SetSpec(s *JobSpec) { v.Content.Pack(s) }
 
 // SameSpec reports whether two versions have the same spec.
 func (v *JobVersion) SameSpec(other *JobVersion) bool {
-	return bytes.Equal(v.Content.bytes, other.Content.bytes)
+	return bytes.Equal(v.Content.bytes, other.Content.bytes) && v.InheritsZone == other.InheritsZone
 }
 
 // Mentions reports whether a string occurs in the encoded spec. That is much cheaper than decoding it.

@@ -39,7 +39,7 @@ func runForWorker(r *model.Run, withInputs bool) *model.Run {
 	out.Params, out.Masked, out.ParamsTrusted, out.HasSensitive = r.Params, r.Masked, r.ParamsTrusted, r.HasSensitive
 	out.Jitter, out.UpstreamAt, out.TimeOffset, out.Workspace = r.Jitter, r.UpstreamAt, r.TimeOffset, r.Workspace
 	out.UpstreamRunID, out.UpstreamDay, out.Moved, out.LastSuccess = r.UpstreamRunID, r.UpstreamDay, r.Moved, r.LastSuccess
-	out.TaskLastSuccess = r.TaskLastSuccess
+	out.TaskLastSuccess, out.FollowedAt, out.InheritedZone = r.TaskLastSuccess, r.FollowedAt, r.InheritedZone
 	return out
 }
 

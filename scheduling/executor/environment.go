@@ -61,7 +61,7 @@ func (e *Engine) environment(sc *scope, task *model.Task) []string {
 	env["ROTA_RUN_ID"] = run.ID
 	env["ROTA_TASK"] = s.Task
 	env["ROTA_ATTEMPT"] = strconv.Itoa(s.Current.Number)
-	env["ROTA_SCHEDULED_AT"] = run.FireTime().String()
+	env["ROTA_SCHEDULED_AT"] = run.ScheduledTime().String()
 	env["ROTA_RUN_TIME"] = expr.RunTime(run, sc.zone)
 	env["ROTA_RUN_ORIGINAL_TIME"] = expr.FormatTime(run.OriginalTime(), sc.zone)
 	env["ROTA_NODE"] = e.cfg.NodeName

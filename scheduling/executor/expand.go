@@ -114,7 +114,7 @@ func (sc *scope) receive(v *nodestate.Value) (string, error) {
 
 // expand returns the task with every reference in its texts replaced. The error says which text is at fault.
 func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
-	zone, err := expr.Zone(d.Zone)
+	zone, err := expr.Zone(cmp.Or(d.Zone, sc.run.InheritedZone))
 	if err != nil {
 		if len(d.Task.Exprs) > 0 || slices.ContainsFunc(d.Task.References(), model.IsTimeReference) {
 			return nil, fmt.Errorf("this node lacks the job's time zone: %w", err)

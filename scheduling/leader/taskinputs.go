@@ -34,8 +34,7 @@ func newTaskInputs(v *fsm.View, run *model.Run, task string) (*taskInputs, error
 	}
 	spec := v.Spec(run)
 	in := &taskInputs{view: v, task: v.TaskSpec(run, task), secrets: slices.Clone(run.ParamSecrets())}
-	name, _ := spec.Zone()
-	zone, err := expr.Zone(name)
+	zone, err := expr.Zone(spec.ZoneOfRun(run))
 	if err != nil {
 		return nil, fmt.Errorf("the leader lacks the job's time zone: %w", err)
 	}

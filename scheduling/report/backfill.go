@@ -110,6 +110,7 @@ func (s *State) finishAll(plan pastTimesByJob) []*PastTimes {
 func (s *State) jitterOfRow(f *model.Fire) model.Duration {
 	block, latest := s.ScheduleOf(f), s.LatestVersion(f.JobKey())
 	switch {
+	case f.Upstream != nil:
 	case block != nil:
 		return model.Duration(cronspec.Offset(f.JobKey(), block.Jitter))
 	case latest != nil && len(latest.Spec().Schedules) == 1:
@@ -125,6 +126,7 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	// A time that several rows share belongs to the newest, as in the account.
 	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(b.Row, a.Row)) })
 	p.Times = slices.CompactFunc(p.Times, func(a, b fsm.BackfillTime) bool { return a.Time == b.Time })
+	s.leaveOutNotified(p, params)
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
 	}
@@ -176,7 +178,7 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
-	if len(j.Version.Spec().Schedules) == 0 {
+	if spec := j.Version.Spec(); len(spec.Schedules)+len(spec.After) == 0 && fsm.First(s.Fires(key)) == nil {
 		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, model.ErrInvalid, key)
 	}
 	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
@@ -210,6 +212,7 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Jitter: table.At(t).Jitter()})
 		}
 	}
+	s.addFollowerTimes(p, r)
 	s.finish(p, params)
 	return p, nil
 }

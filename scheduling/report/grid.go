@@ -18,7 +18,9 @@ func (s *State) latest(j *catalog.Job, n int) (items []record) {
 		if len(items) == n {
 			break
 		}
-		items = append(items, record{due: f.ScheduledAt, fire: f})
+		if f.Upstream == nil || s.Run(f.RunID) == nil { // a follower's run stands for itself
+			items = append(items, record{due: f.DueAt(), fire: f})
+		}
 	}
 	full := len(items) + n
 	for r := range s.RunsBack(j.Key) {

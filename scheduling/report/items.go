@@ -52,6 +52,9 @@ func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
 func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for f := range rows {
+			if f.HasFollowerRun() { // that run is an item
+				continue
+			}
 			asPlanned := model.SkipKindOf(f.Class.Reason()).Routine()
 			// A row of an old log format has no result even after its run has ended, so the run itself decides.
 			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)

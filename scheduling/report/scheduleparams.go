@@ -66,6 +66,9 @@ func (s *State) noteSchedules(p *PastTimes) {
 	past, digest, kept := newPastSchedules(current), current.Spec().ScheduleDigest(), p.Times[:0]
 	for _, t := range p.Times {
 		set, known := past.at(t.Time, s.versionOfRow(p.JobKey, cmp.Or(t.Row, t.Time)))
+		if row := s.Fire(p.JobKey, t.Time); row != nil && row.Upstream != nil {
+			set, known = 0, true
+		}
 		if !known {
 			p.LeftOut++
 			p.Note = "the schedules have changed, so the params of some times are unknown: see rota backfill"
@@ -79,7 +82,7 @@ func (s *State) noteSchedules(p *PastTimes) {
 
 // SchedulesOfRetry returns the schedules whose parameters a new run gets if it repeats the given run, which may be nil.
 func (s *State) SchedulesOfRetry(run *model.Run) (model.ScheduleSet, error) {
-	if run == nil || run.FireTime() == 0 {
+	if run == nil || run.ScheduledTime() == 0 {
 		return 0, nil
 	}
 	current := s.LatestVersion(run.JobKey())

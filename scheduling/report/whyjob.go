@@ -232,6 +232,8 @@ func (e *explanation) upstream(since model.Time) {
 	names := model.DescribeAfter(unmet, spec.AfterWhen, day)
 	switch {
 	case len(unmet) == 0:
+	case len(spec.Schedules) > 0:
+		e.line("Its schedule does not wait for %s, whose next success starts an additional run", names)
 	case since != 0 && chain != nil && !chain.troubled():
 		e.detail("It runs again after the next successful run of %s.", names)
 	default:

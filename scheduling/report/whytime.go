@@ -100,7 +100,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		e.answer.RunID = f.RunID
 		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", e.pastOf(e.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
-		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause, nil)
+		e.lateStart(f.DueAt(), f.StartedAt, f.Cause, nil)
 		if b := e.Backfill(e.job.Key, at); b != nil {
 			e.madeUp(b)
 		} else {

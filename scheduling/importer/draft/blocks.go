@@ -23,7 +23,7 @@ func (w *writer) job(j *Job, mail []subscription) {
 		w.Number("priority", j.Priority)
 		w.Duration("timeout", j.Timeout)
 		w.List("after", j.After)
-		if len(j.After) > 1 {
+		if len(j.After) > 1 || len(j.After) == 1 && len(j.Schedules) > 0 {
 			w.Text("after_when", "any")
 		}
 		for _, p := range j.Params {

@@ -33,8 +33,8 @@ func jobAttributes() []*Entry {
 		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
 		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
 			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
-		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run.").byDefault(`"all"`),
-		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or UTC"),
+		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule."),
+		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or that of the upstream schedules"),
 		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
 		attr("shell", String, `"/bin/bash"`, "The default shell of the job's tasks."),

@@ -24,6 +24,8 @@ type Options struct {
 	// NoInputs indicates that the caller cannot supply values for variables, as for a file in an API request. It only
 	// changes the error message for a variable without a value.
 	NoInputs bool
+	// stored is set for the source of a stored job, which need not meet the requirements for applying a job.
+	stored bool
 	// ReadFile reads a file that a calendar in the named source refers to; see ReadBeside. If it is nil, as on a
 	// server, such a calendar is rejected.
 	ReadFile func(source, path string) ([]byte, error)
@@ -52,6 +54,7 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 func newDecoder(opt Options, work int) *decoder {
 	report := &reporter{detach: opt.Limits.HeldTokens > 0}
 	d := &decoder{
+		stored:    opt.stored,
 		namespace: cmp.Or(opt.Namespace, model.DefaultNamespace),
 		seen:      make(map[model.JobKey]hcl.Range),
 		declared:  make(map[string]map[string]hcl.Range),
@@ -85,6 +88,7 @@ func (d *decoder) run(sources []Source, inputs []Input) (Content, hcl.Diagnostic
 // decoder is the state of one call.
 type decoder struct {
 	namespace string
+	stored    bool // Options.stored
 	report    *reporter
 	env       *env
 	files     []file // those whose syntax is right
@@ -260,7 +264,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	if !defaults.Empty() {
 		defaults.Fill(&j.spec)
 	}
-	j.validate()
+	j.validate(d.stored)
 	if d.report.diags.HasErrors() {
 		j.reportEarlyWarnings()
 	}

@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -181,7 +182,7 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		return true, false
 	}
 	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
-	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true})
+	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true, stored: true})
 	if diags.HasErrors() || len(content.Jobs) != 1 {
 		return false, false
 	}
@@ -194,6 +195,7 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	for i := range min(len(got.Schedules), len(spec.Schedules)) {
 		got.Schedules[i].Calendar, got.Schedules[i].Pins = spec.Schedules[i].Calendar, spec.Schedules[i].Pins // the cluster adds these
 	}
+	got.AfterTimezone = cmp.Or(got.AfterTimezone, spec.AfterTimezone) // the cluster adds this too
 	if bytes.Equal(model.Marshal(got), model.Marshal(spec)) {
 		return true, true
 	}

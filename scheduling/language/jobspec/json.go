@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -103,7 +104,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	spec.Namespace = cmp.Or(spec.Namespace, d.namespace)
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
-	broken := append(spec.WithoutMasks().Validate(), CheckJob(spec)...)
+	broken := slices.Concat(spec.WithoutMasks().Validate(), CheckJob(spec), spec.CheckAfterWhen())
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -18,14 +18,18 @@ import (
 )
 
 // validate checks what the blocks mean together. What follows only from a
-// problem that was already reported is not reported again.
-func (j *jobBlock) validate() {
+// problem that was already reported is not reported again. stored is as in Options.
+func (j *jobBlock) validate(stored bool) {
 	for i, s := range j.schedules {
 		s.compile(j.spec.Key(), &j.spec.Schedules[i])
 	}
 	j.dropDuplicateTasks()
 	j.checkReferences()
-	if broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...); len(broken) > 0 {
+	broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
+	if !stored {
+		broken = append(broken, j.spec.CheckAfterWhen()...)
+	}
+	if len(broken) > 0 {
 		owners := j.owners()
 		for _, e := range broken {
 			j.reportField(owners, e)

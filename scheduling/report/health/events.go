@@ -72,7 +72,7 @@ func (r *refresher) addUndone(e *model.Event) {
 	// A retry is better than a new run if it is the only way, or if it keeps work that has succeeded.
 	failed := r.failedRunOf(e)
 	switch {
-	case failed != nil && (failed.FireTime() == 0 || e.Undone.Count() == 1 && undone.RepeatedWork(r.View, failed) > 0):
+	case failed != nil && (failed.FireTime() == 0 || r.Fire(e.JobKey(), failed.FireTime()).HadParams() || e.Undone.Count() == 1 && undone.RepeatedWork(r.View, failed) > 0):
 		e.Fix = "rota retry " + failed.ID
 	case e.Undone.NeedsRequest():
 		e.Fix = e.Undone.Command(translation.ArgumentOf(e.JobKey()))

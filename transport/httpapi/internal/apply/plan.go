@@ -38,7 +38,7 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put submission, withB
 	v := a.Store.Read()
 	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
-			return v.Version(key, job.Version).Spec(), nil
+			return v.Version(key, job.Version).ExplicitSpec(), nil
 		}
 		return nil, nil
 	}}

@@ -84,6 +84,10 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	}
 	keepJobSecrets(v, put, jobs, readOnly)
 	keepOmittedDrivers(v, jobs)
+	inheritsZone, err := completeFollowers(v, jobs)
+	if err != nil {
+		return nil, err
+	}
 	whole := *put
 	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
 	others := dependents(v, put)
@@ -95,6 +99,9 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	command, err := a.commandFor(r, v, &whole)
 	if err != nil {
 		return nil, err
+	}
+	for i := range jobs {
+		command.Jobs[i].InheritsZone = inheritsZone[i]
 	}
 	for i, version := range others {
 		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
@@ -359,7 +366,7 @@ func checkDeclared(v *fsm.View, put *api.PutJobs) error {
 func completedSpecs(sent []model.JobSpec, command *model.PutJobs) (specs []model.JobSpec) {
 	for i := range command.Jobs {
 		// Comparing secrets would tell a read-only caller whether it has guessed one.
-		if spec := command.Jobs[i].Spec.Redacted(); i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(sent[i].Redacted())) {
+		if spec := command.Jobs[i].Spec.Explicit(command.Jobs[i].InheritsZone).Redacted(); i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(sent[i].Redacted())) {
 			specs = append(specs, *spec)
 		}
 	}

@@ -44,8 +44,9 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 	if err != nil {
 		return err
 	}
+	command.Jobs[0].InheritsZone = target.InheritsZone
 	answer := api.RolledBack{RollbackOf: target.Version}
-	if answer.Changes, err = jobdiff.Compare(current.Spec(), &command.Jobs[0].Spec); err != nil {
+	if answer.Changes, err = jobdiff.Compare(current.ExplicitSpec(), command.Jobs[0].Spec.Explicit(target.InheritsZone)); err != nil {
 		return err
 	}
 	if !h.Deleted {

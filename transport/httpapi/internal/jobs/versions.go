@@ -85,7 +85,7 @@ func printedSpec(v *model.JobVersion) (api.VersionSource, error) {
 	enc := json.NewEncoder(&text)
 	enc.SetIndent("", "  ")
 	enc.SetEscapeHTML(false)
-	err := enc.Encode(api.PutJobs{Jobs: []model.JobSpec{*v.Spec().Redacted()}})
+	err := enc.Encode(api.PutJobs{Jobs: []model.JobSpec{*v.ExplicitSpec().Redacted()}})
 	return api.VersionSource{Form: api.FormSpec, Text: text.String(), Verified: true}, err
 }
 
@@ -106,7 +106,7 @@ func (a *API) GetDiff(r *http.Request) (pipeline.Reader, error) {
 			return nil, err
 		}
 		diff := api.JobDiff{From: h.Row(before), To: h.Row(after)}
-		if diff.Changes, err = jobdiff.Compare(before.Spec(), after.Spec()); err != nil {
+		if diff.Changes, err = jobdiff.Compare(before.ExplicitSpec(), after.ExplicitSpec()); err != nil {
 			return nil, err
 		}
 		diff.Unified, diff.Verified, err = a.unifiedDiff(before, after)

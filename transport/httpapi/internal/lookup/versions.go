@@ -94,7 +94,7 @@ func (h *JobHistory) Summary(i int) (string, error) {
 	case i == 0 || h.Versions[i-1].Version != v.Version-1:
 		return "the version before is not kept", nil
 	}
-	changes, err := jobdiff.Compare(h.Versions[i-1].Spec(), v.Spec())
+	changes, err := jobdiff.Compare(h.Versions[i-1].ExplicitSpec(), v.ExplicitSpec())
 	if h.Versions[i-1].DeletedAt != 0 {
 		return "created again, " + jobdiff.Summary(changes), err
 	}

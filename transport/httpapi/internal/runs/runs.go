@@ -164,7 +164,7 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	// The version of an old run may be gone; its tasks then stand by name.
 	if spec := now.Spec(run); spec != nil {
 		names = names[:0]
-		row.Timezone, _ = spec.Zone()
+		row.Timezone = spec.ZoneOfRun(run)
 		for i := range spec.Tasks {
 			t := &spec.Tasks[i]
 			names = append(names, t.Name)

@@ -114,7 +114,7 @@ func (s *subject) addSchedule(table cronspec.Timetable, index int, delay int64) 
 	for i := 0; i < len(s.Fires) && len(s.dues) < maxTimes; i++ {
 		f := &s.Fires[i]
 		oldest = f.ScheduledAt
-		if f.Schedule != index || f.Last() <= since {
+		if f.Schedule != index || f.Upstream != nil || f.Last() <= since {
 			continue
 		}
 		times, count := []model.Time{oldest}, 1
