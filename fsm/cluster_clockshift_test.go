@@ -14,6 +14,7 @@ var timesThatStay = map[string]string{
 	"Job.RestoredAt": "rewindJobs limits it", "Job.ReleasedAt": "rewindJobs limits it",
 	"JobStats.MissedAt": "a due time", "JobStats.Stall.Until": "never set",
 	"JobStats.SucceededFor": "a run.time", "JobStats.SucceededBefore": "a run.time",
+	"JobStats.UncountedSince": "a run.time",
 	"JobStats.Removed.From": "rewindJobs limits it", "JobStats.Removed.Until": "rewindJobs limits it", "JobStats.BackfillsRemovedUntil": "rewindJobs limits it",
 	"JobStats.DiscardedUntil": "rewindJobs limits it", "JobStats.OtherSums.From": "a due time", "JobStats.OtherSums.Until": "rewindJobs limits it",
 	"JobStats.Troubled.MissedAt": "a due time", "JobStats.Troubled.UndoneFrom": "a due time",

@@ -17,6 +17,14 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // if the work is done, under way or skipped on purpose, or if a restore has made that unknown. row is the ledger row that
 // covers the time, and b is the request for it. Both may be nil.
 func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
+	if way := undoneByItself(v, row, b); way != "" && !v.isCovered(row, b) {
+		return way
+	}
+	return ""
+}
+
+// undoneByItself is like UndoneAs, but ignores that a later run of an incremental job may have covered the time.
+func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
 	result := lastResult(row, b)
 	switch {
 	case v.isUnderWay(row, b) || result == model.RunSucceeded:

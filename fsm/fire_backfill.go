@@ -262,6 +262,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 			b.EndedAt = old.EndedAt
 		}
 	}
+	b.Again = cmd.Again && !cmd.Undone && !cmd.Failed && c.supports(model.FeatureWholeLoads)
 	b.UnlessDone = (cmd.Undone || cmd.Failed) && c.supports(model.FeatureHealUndone)
 	c.put(tableBackfills, b)
 	return true
@@ -285,6 +286,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		origin := c.withFollowerTime(key, model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved})
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 		c.setStarter(run, b.By)
+		run.Again = b.Again
 		useScheduleParams(run, version.Spec(), b.Schedules)
 		if b.Given != nil {
 			params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them

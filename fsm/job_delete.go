@@ -98,7 +98,7 @@ func removeJob(c *change, job *model.Job) {
 	}
 	old := c.statsFor(key)
 	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
-	stats.SucceededFor, stats.SucceededBefore = old.SucceededFor, old.SucceededBefore
+	stats.SucceededFor, stats.SucceededBefore, stats.UncountedSince = old.SucceededFor, old.SucceededBefore, old.UncountedSince
 	stats.Removed, stats.BackfillsRemovedUntil = old.Removed, old.BackfillsRemovedUntil
 	stats.DiscardedUntil, stats.OtherSums = old.DiscardedUntil, old.OtherSums
 	for f := range c.firesBetween(key, job.DeletedAt+1, job.DeletedAt.Add(committedAhead)-1) {

@@ -28,7 +28,7 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	recordFollowerTime(c, run)
 	run.HasSensitive = spec.HasSensitive() || run.Masked != nil && c.hasSensitive(cmp.Or(run.RetryOf, run.UpstreamRunID))
 	reserveShards(run, spec)
-	setLastSuccess(c, run)
+	setFirstLastSuccess(c, run)
 	expectStart(c, run, spec)
 	c.putRun(run)
 	if len(run.WaitsFor) == 0 {
@@ -186,6 +186,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	default:
 		r.State, r.Idle = model.RunSucceeded, c.isIdle(&r)
 	}
+	r.SkippedLoad = skippedLoad(c, &r)
 	if c.supports(model.FeatureCauses) {
 		explainFailure(c, &r)
 	}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -17,7 +18,7 @@ const maxLedgerSearch = 5000
 
 // countsAsLastSuccess reports whether a run has done the work up to its run.time.
 func countsAsLastSuccess(r *model.Run) bool {
-	return r.State == model.RunSucceeded && isDueBy(r, r.EndedAt)
+	return r.DidRegularWork() && !r.SkippedLoad && isDueBy(r, r.EndedAt)
 }
 
 // isDueBy reports whether run.time had come when some work of the run ended. Otherwise that work cannot have covered it.
@@ -46,6 +47,11 @@ func rewindSuccessTimes(latest, before *model.Time, to model.Time) {
 
 // noteLastSuccess records an ended run in a copy of its job's counts.
 func noteLastSuccess(c *change, stats *model.JobStats, r *model.Run) {
+	noteTaskSuccesses(c, stats, r)
+	if r.State == model.RunSucceeded && (!r.DidRegularWork() || r.SkippedLoad) && c.supports(model.FeatureWholeLoads) {
+		stats.UncountedSince = model.Earliest(stats.UncountedSince, r.RunTime())
+		stats.SucceededFor = cmp.Or(stats.SucceededFor, r.LastSuccess) // it may come from a ledger that is older than the counts
+	}
 	if !countsAsLastSuccess(r) || !c.supports(model.FeatureLastSuccess) {
 		return
 	}
@@ -85,6 +91,20 @@ func setLastSuccess(c *change, r *model.Run) {
 	}
 }
 
+// setFirstLastSuccess is setLastSuccess for a new run. A run that another run has started accepts an empty value if that
+// run does.
+func setFirstLastSuccess(c *change, r *model.Run) {
+	setLastSuccess(c, r)
+	if !c.supports(model.FeatureWholeLoads) {
+		return
+	}
+	if r.UpstreamRunID != "" && !r.Again {
+		upstream := c.Run(r.UpstreamRunID)
+		r.Again = upstream != nil && upstream.Again
+	}
+	r.SuccessUnknown = readsSuccesses(r) && !r.Again && lacksSuccess(&c.View, r)
+}
+
 // refreshLastSuccess updates the values in a run before the given shard is armed, unless a part of the run may have started.
 // Conditions that were evaluated with an old value are evaluated again. In that case the shard is gone, and the result
 // is false.
@@ -97,6 +117,13 @@ func refreshLastSuccess(c *change, run *model.Run, s *model.Shard, at model.Time
 		r.LastSuccess = lastSuccessFor(c, run)
 	}
 	r.TaskLastSuccess = taskSuccessesFor(c, run, slices.Sorted(maps.Keys(run.TaskLastSuccess)))
+	if c.supports(model.FeatureWholeLoads) { // the run that a value came from may have left the history
+		r.LastSuccess = cmp.Or(r.LastSuccess, run.LastSuccess)
+		// order does not matter: each task has its own entry
+		for task, value := range run.TaskLastSuccess {
+			r.TaskLastSuccess[task] = cmp.Or(r.TaskLastSuccess[task], value)
+		}
+	}
 	if r.LastSuccess == run.LastSuccess && maps.Equal(r.TaskLastSuccess, run.TaskLastSuccess) {
 		return true
 	}
@@ -136,7 +163,10 @@ func lastSuccessFor(c *change, r *model.Run) model.Time {
 		}
 	}
 	c.chargeReads(stats.Runs)
-	return lastSuccessInLedger(c, r, found, limit)
+	if t := lastSuccessInLedger(c, r, found, limit); stats.UncountedSince == 0 || t < stats.UncountedSince {
+		return t
+	}
+	return found // the ledger does not say which successes count
 }
 
 // lastSuccessInLedger returns the latest success in (found, limit] that the ledger or a backfill request has recorded, or

@@ -38,6 +38,8 @@ type StartRun struct {
 	Moved model.Duration `codec:"md,omitempty"`
 	// Schedules selects the schedules of Version whose parameters the run gets. It is set only together with RetryOf.
 	Schedules model.ScheduleSet `codec:"sc,omitempty"`
+	// Again accepts an empty last success for an old Time.
+	Again bool `codec:"ag,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -101,7 +103,11 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		run.Caller = c.Run(run.RetryOf).Caller
 		adoptTime(c, run)
 	}
+	run.Again = cmd.Again && c.supports(model.FeatureWholeLoads)
 	createRun(c, run, spec, last)
+	if err := refuseUnknownSuccess(run); err != nil {
+		return nil, err
+	}
 	if !run.ByHand() {
 		countDueEvent(c, cmd.Job, cmd.At)
 	}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"bytes"
 	"crypto/sha256"
+	"maps"
 	"slices"
 	"strings"
 
@@ -95,16 +96,42 @@ func loadingTask(version *model.JobVersion, name string) string {
 	return name
 }
 
-// countsAsTaskSuccess reports whether a task has certainly done all of its work up to run.time, with the run's params.
+// countsAsTaskSuccess reports whether a task has certainly done all of its work up to run.time, with the run's params. A
+// side run counts, because its params have a record of their own.
 func countsAsTaskSuccess(r *model.Run, t *model.RunTask) bool {
-	if t == nil || t.State != model.TaskSucceeded || r.ParamsChanged {
-		return false
-	}
-	isComplete := t.Skipped == 0 && len(t.LeftOut) == 0 && !t.OmitsDrained
-	return isComplete && isDueBy(r, t.EndedAt)
+	return t != nil && !r.ParamsChanged && didAllWork(t) && isDueBy(r, t.EndedAt)
 }
 
-// noteTaskSuccess records the success of a task that is about to be stored, if its run has a value for that task.
+// loadedTasks returns those of the given tasks whose loads a run has completed. version defines the loads.
+func loadedTasks(c *change, r *model.Run, version *model.JobVersion, tasks []string) (loaded []string) {
+	var check loadCheck
+	for _, name := range tasks {
+		task := version.Task(loadingTask(version, name))
+		if task == nil || !countsAsTaskSuccess(r, c.Task(r.ID, task.Name)) {
+			continue
+		}
+		if needsWholeRun(c, version, task) {
+			if check.run == nil {
+				check = checkLoads(c, r, version, model.IsTaskLastSuccess)
+			}
+			if !check.loaded(task) {
+				continue
+			}
+		}
+		loaded = append(loaded, name)
+	}
+	return loaded
+}
+
+// needsWholeRun reports whether other tasks or jobs may take part in a task's load. Its success is then recorded when the
+// run ends.
+func needsWholeRun(c *change, version *model.JobVersion, t *model.Task) bool {
+	isRead := slices.Contains(version.Reads.Lines, t.Name) || slices.Contains(version.Reads.Lists, t.Name)
+	return c.supports(model.FeatureWholeLoads) && (isRead || t.CallsJob() || version.Spec().UsesWorkspace(t))
+}
+
+// noteTaskSuccess records the success of a task that is about to be stored, if it reads its last success and does its
+// load alone.
 func noteTaskSuccess(c *change, t *model.RunTask) {
 	if t.State != model.TaskSucceeded {
 		return
@@ -116,31 +143,46 @@ func noteTaskSuccess(c *change, t *model.RunTask) {
 	if _, reads := run.TaskLastSuccess[t.Name]; !reads || !countsAsTaskSuccess(run, t) {
 		return
 	}
-	job, old := run.JobKey(), c.Task(t.RunID, t.Name)
-	if old != nil && old.State == model.TaskSucceeded || loadingTask(c.Version(job, run.Version), t.Name) != t.Name {
+	version, old := c.Version(run.JobKey(), run.Version), c.Task(t.RunID, t.Name)
+	if old != nil && old.State == model.TaskSucceeded || loadingTask(version, t.Name) != t.Name {
 		return
 	}
-	s, exists := c.taskSuccessOf(job, t.Name, paramsDigest(run))
-	if !exists {
-		makeRoomForTaskSuccess(c, job, t.EndedAt)
+	if task := version.Task(t.Name); task != nil && needsWholeRun(c, version, task) {
+		return
 	}
-	addSuccessTime(&s.For, &s.Before, run.RunTime())
-	c.put(tableTaskSuccesses, &s)
-	rearmFires(c, job, t.EndedAt)
+	stats := c.statsFor(run.JobKey())
+	if recordTaskSuccess(c, stats, run, t.Name, t.EndedAt) {
+		c.putStats(stats) // a change of the clock finds the records through the counts
+	}
 }
 
-// makeRoomForTaskSuccess removes a job's oldest record if the job has reached the limit, and notes that for rota health.
-// It also ensures that the job has counts, because a change of the clock finds the records through them.
-func makeRoomForTaskSuccess(c *change, job model.JobKey, at model.Time) {
-	stats := c.statsFor(job)
-	if c.counted(tableTaskSuccesses, successCount, rowkey.Job(job)) >= model.MaxTaskSuccesses {
-		for oldest := range scan[taskSuccess](&c.View, tableTaskSuccesses, bySuccessTime, rowkey.Job(job)) {
-			c.remove(tableTaskSuccesses, oldest)
-			break
-		}
+// noteTaskSuccesses records the loads of an ended run that noteTaskSuccess has left out.
+func noteTaskSuccesses(c *change, stats *model.JobStats, r *model.Run) {
+	if len(r.TaskLastSuccess) == 0 {
+		return
+	}
+	version := c.Version(r.JobKey(), r.Version)
+	tasks := slices.DeleteFunc(slices.Sorted(maps.Keys(r.TaskLastSuccess)), func(name string) bool {
+		return loadingTask(version, name) != name || !needsWholeRun(c, version, version.Task(name))
+	})
+	for _, task := range loadedTasks(c, r, version, tasks) {
+		recordTaskSuccess(c, stats, r, task, r.EndedAt)
+	}
+}
+
+// recordTaskSuccess adds a run's time to the record of a task, and reports whether that record is new. If the job has
+// reached the limit, it removes the oldest record, and notes that in stats for rota health.
+func recordTaskSuccess(c *change, stats *model.JobStats, r *model.Run, task string, at model.Time) (isNew bool) {
+	job := r.JobKey()
+	s, exists := c.taskSuccessOf(job, task, paramsDigest(r))
+	if !exists && c.counted(tableTaskSuccesses, successCount, rowkey.Job(job)) >= model.MaxTaskSuccesses {
+		c.remove(tableTaskSuccesses, First(scan[taskSuccess](&c.View, tableTaskSuccesses, bySuccessTime, rowkey.Job(job))))
 		stats.SuccessDroppedAt = at
 	}
-	c.putStats(stats)
+	addSuccessTime(&s.For, &s.Before, r.RunTime())
+	c.put(tableTaskSuccesses, &s)
+	rearmFires(c, job, at)
+	return !exists
 }
 
 // rewindTaskSuccesses forgets the successes for times after a cluster time that was set back. A record stays even if it
@@ -217,10 +259,8 @@ func searchTaskSuccesses(c *change, r *model.Run, tasks []string, found map[stri
 		if other.ID == r.ID || other.RunTime() > limit || !sameParams(other, r) {
 			continue
 		}
-		for _, task := range tasks {
-			if countsAsTaskSuccess(other, c.Task(other.ID, loadingTask(version, task))) {
-				found[task] = max(found[task], other.RunTime())
-			}
+		for _, task := range loadedTasks(c, other, version, tasks) {
+			found[task] = max(found[task], other.RunTime())
 		}
 		visited += len(tasks)
 	}

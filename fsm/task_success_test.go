@@ -246,7 +246,7 @@ func TestRunsForOtherTimesGetAnEarlierTaskSuccess(t *testing.T) {
 	}
 	for i, c := range [][2]model.Time{{times[0], 0}, {times[2], times[0]}, {times[4], times[3]}, {l.now + 30*second, times[4]}} {
 		id := "again" + strconv.Itoa(i)
-		l.must(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key("a"), Time: c[0]})
+		l.must(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key("a"), Time: c[0], Again: c[1] == 0})
 		work(l, id, nil)
 		l.wantTaskSuccess(id, "main", c[1])
 	}

@@ -51,6 +51,8 @@ type Backfill struct {
 	// UnlessDone is set if the time was requested because it had not succeeded. If an earlier run for the time succeeds
 	// after all, that run becomes the run of the request.
 	UnlessDone bool `codec:"ud,omitempty" json:"-"`
+	// Again is the value of [Run.Again] for the run.
+	Again bool `codec:"ag,omitempty" json:"-"`
 }
 
 // BackfillParams are the parameters that a backfill request gives to each of its runs.

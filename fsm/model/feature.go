@@ -421,6 +421,9 @@ const (
 	FeatureTextFreeDecisions Feature = 11
 	// FeatureRelatedErasures lets an erasure include the runs that have received parameters from the erased ones.
 	FeatureRelatedErasures Feature = 11
+	// FeatureWholeLoads advances a last success only when all steps of its load have succeeded, lets a later success cover
+	// an earlier time, and keeps a run for an old time from getting an empty value.
+	FeatureWholeLoads Feature = 11
 	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
 	FeatureOutputSizes Feature = 11
 	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every

@@ -139,6 +139,8 @@ type JobStats struct {
 	// SucceededFor is the latest run.time of a successful run, and SucceededBefore the latest one before that.
 	SucceededFor    Time `codec:"sf,omitempty" json:"-"`
 	SucceededBefore Time `codec:"sb,omitempty" json:"-"`
+	// UncountedSince is the earliest run.time of a successful run that did not advance run.last_success.
+	UncountedSince Time `codec:"ucs,omitempty" json:"-"`
 	// SuccessDroppedAt is when the success of a task was last forgotten because of [MaxTaskSuccesses].
 	SuccessDroppedAt Time `codec:"sd,omitempty" json:"-"`
 	// Spared is the number of ended runs that were last found to be kept for their callers. It is set only if they are many.

@@ -221,6 +221,12 @@ type Run struct {
 	//
 	// The map is replaced, never changed.
 	TaskLastSuccess map[string]Time `codec:"tls,omitempty" json:"task_last_success,omitempty"`
+	// SkippedLoad is set if the run has succeeded without completing a load that reads run.last_success.
+	SkippedLoad bool `codec:"skl,omitempty" json:"-"`
+	// SuccessUnknown is set if a last success is empty although a later time has succeeded. Reading it is then an error.
+	SuccessUnknown bool `codec:"sun,omitempty" json:"-"`
+	// Again is set if a person has requested the run with --again, and so accepts an empty last success.
+	Again bool `codec:"agn,omitempty" json:"-"`
 	// ParamsChanged is set if an update has changed the params, so some tasks may have run with other values.
 	ParamsChanged bool `codec:"pch,omitempty" json:"-"`
 	// StartedBy identifies who or what started the run: a person, a token, "job NAME" or "node NAME". It is omitted if the

@@ -40,6 +40,7 @@ func runForWorker(r *model.Run, withInputs bool) *model.Run {
 	out.Jitter, out.UpstreamAt, out.TimeOffset, out.Workspace = r.Jitter, r.UpstreamAt, r.TimeOffset, r.Workspace
 	out.UpstreamRunID, out.UpstreamDay, out.Moved, out.LastSuccess = r.UpstreamRunID, r.UpstreamDay, r.Moved, r.LastSuccess
 	out.TaskLastSuccess, out.FollowedAt, out.InheritedZone = r.TaskLastSuccess, r.FollowedAt, r.InheritedZone
+	out.SuccessUnknown = r.SuccessUnknown
 	return out
 }
 

@@ -268,15 +268,6 @@ func TestAWaitForATimeInShadowModeSaysThatItMayHaveRun(t *testing.T) {
 	})
 }
 
-func TestWarningOfShardsThatShareALastSuccess(t *testing.T) {
-	caller, called := specOf("caller"), specOf("called")
-	called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "/load", Args: []string{"${run.last_success}"}}
-	caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}
-	wantWarning(t, caller, called, "")
-	caller.Tasks[0].Shards = &model.Shards{Count: 2}
-	wantWarning(t, caller, called, "one run.last_success for all shards")
-}
-
 // incrementalJob returns the job "called", which has the param "table" and reads the given reference.
 func incrementalJob(reference string) model.JobSpec {
 	s := specOf("called")
@@ -297,9 +288,7 @@ func callerOfTables(name string, tables ...string) model.JobSpec {
 }
 
 func TestWarningsOfIncrementalLoads(t *testing.T) {
-	ofJob, ofTask := incrementalJob(model.LastSuccessReference), incrementalJob(model.TaskLastSuccessReference)
-	wantWarning(t, callerOfTables("caller", "orders", "customers"), ofJob, `different values of param "table"`)
-	wantWarning(t, callerOfTables("caller", "orders", "orders"), ofJob, "")
+	ofTask := incrementalJob(model.TaskLastSuccessReference)
 	wantWarning(t, callerOfTables("caller", "orders", "customers"), ofTask, "")
 	wantWarning(t, callerOfTables("caller", "${run.time}"), ofTask, `empty whenever param "table" has a new value`)
 	for table, want := range map[string]string{"orders": "the same params for all shards", "${shard.index}": ""} {
@@ -313,42 +302,8 @@ func TestWarningsOfIncrementalLoads(t *testing.T) {
 	wantWarning(t, changed, ofTask, "")
 	changed.Params[1].Default = new("eu")
 	wantWarning(t, changed, ofTask, `the default of param "region" changes`)
-}
 
-func TestASharedLastSuccessIsReportedOnlyIfOneOfItsJobsChanges(t *testing.T) {
-	bubble(t, func(w *world) {
-		called, orders, customers := incrementalJob(model.LastSuccessReference), callerOfTables("x", "orders"), callerOfTables("y", "customers")
-		check := func(want int, specs ...model.JobSpec) {
-			t.Helper()
-			edit := new(model.Edit)
-			edit.At = w.now()
-			for _, spec := range specs {
-				stored := w.store.Read().LatestVersion(spec.Key())
-				edit.Jobs = append(edit.Jobs, model.PutJob{Spec: spec})
-				edit.Result.Jobs = append(edit.Result.Jobs, model.PutResult{Job: spec.Key(), Changed: stored == nil || stored.Spec().Timeout != spec.Timeout})
-			}
-			if _, found := warn.Review(w.store.Read(), edit); len(found) != want {
-				t.Errorf("got %q, want %d warnings", found, want)
-			}
-		}
-		w.put(called)
-		w.put(orders)
-		check(1, customers)
-		w.put(customers)
-		check(0, called, orders, customers)
-		called.Timeout = model.Day
-		check(1, called)
-
-		called, orders = incrementalJob("params.table"), callerOfTables("x", "${run.task_last_success}")
-		called.Tasks[0].ExitCodes = &model.ExitCodes{Skip: []int{1}}
-		w.put(called, orders)
-		check(0, called, orders)
-		orders.Timeout = model.Day
-		check(1, orders)
-		other := specOf("other")
-		orders.Timeout, orders.Tasks = 0, append(orders.Tasks, callOf("other"))
-		w.put(other, orders)
-		other.Timeout = model.Day
-		check(0, other)
-	})
+	changed = incrementalJob(model.TaskLastSuccessReference)
+	changed.Tasks[0].Name = "renamed"
+	wantWarning(t, changed, ofTask, "the task is new")
 }

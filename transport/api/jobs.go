@@ -226,6 +226,8 @@ type RunOptions struct {
 	// Time and At have the meaning and the forms of the same fields of [StartRun].
 	Time string `json:"time,omitempty"`
 	At   string `json:"at,omitempty"`
+	// Again has the meaning of the same field of [StartRun].
+	Again bool `json:"again,omitempty"`
 	// IdempotencyKey makes the request safe to repeat: the same key returns the same run.
 	IdempotencyKey string `json:"-"`
 }

@@ -268,6 +268,8 @@ type StartRun struct {
 	// Time is the run's run.time: RFC 3339, a date or a time in the job's time zone, or a duration before now. By
 	// default it is the time at which the run is to start.
 	Time string `json:"time,omitempty"`
+	// Again allows a run for an old time whose last success is no longer known. The run then gets an empty value.
+	Again bool `json:"again,omitempty"`
 	// At delays the run until a future time: RFC 3339, a date or a time in the job's time zone, or a duration from now.
 	At string `json:"at,omitempty"`
 }

@@ -176,7 +176,7 @@ func (e *Evaluator) plain(name string) (string, error) {
 			t = e.scope.Run.TaskLastSuccess[e.task.Name]
 		}
 		if t == 0 && model.IsSuccessReference(name) {
-			return "", nil
+			return "", e.scope.Run.UnknownSuccessError()
 		}
 		return FormatTime(t, e.scope.Zone), nil
 	}

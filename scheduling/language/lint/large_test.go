@@ -7,12 +7,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// chainOfPairs returns a chain in which n tasks stop something, an optional task follows, and n tasks start it again. Each
-// task reads run.last_success.
+// chainOfPairs returns a chain in which n tasks stop something, an optional task follows, and n tasks start it again.
 func chainOfPairs(n int) *model.JobSpec {
 	spec := &model.JobSpec{Name: "j", Params: []model.Param{{Name: "mode", OneOf: []string{"a"}}}, Schedules: make([]model.Schedule, 2)}
 	add := func(name, when string) {
-		t := model.Task{Name: name, Command: "true", When: when, Args: []string{"${run.last_success}"}}
+		t := model.Task{Name: name, Command: "true", When: when}
 		if len(spec.Tasks) > 0 {
 			t.DependsOn = []string{spec.Tasks[len(spec.Tasks)-1].Name}
 		}
@@ -30,9 +29,9 @@ func chainOfPairs(n int) *model.JobSpec {
 
 func TestTheLargestJobIsChecked(t *testing.T) {
 	const pairs = model.MaxTasks/2 - 1
-	// The optional task has one finding, and each task after it has two.
-	if got := len(Check(chainOfPairs(pairs))); got != 2*pairs+1 {
-		t.Errorf("got %d findings, want %d", got, 2*pairs+1)
+	// Each task after the optional one has a finding.
+	if got := len(Check(chainOfPairs(pairs))); got != pairs {
+		t.Errorf("got %d findings, want %d", got, pairs)
 	}
 }
 

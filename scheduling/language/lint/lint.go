@@ -45,7 +45,6 @@ func Check(spec *model.JobSpec) []Finding {
 	for i := range spec.Tasks {
 		c := &taskCheck{spec: spec, task: &spec.Tasks[i], job: job}
 		c.checkCommands()
-		c.checkLastSuccess()
 		c.checkDependencies()
 		found = append(found, c.found...)
 	}
@@ -101,18 +100,12 @@ func OfChanged(findings []Finding, results []model.PutResult) []string {
 // jobFacts caches properties of a job, so that the check of a task need not search the job. Each property is computed
 // when it is first needed.
 type jobFacts struct {
-	skippedWith      func() map[string]*model.Task
-	consumers        func() map[string][]*model.Task
-	paramOfSchedules func() string
-	pairs            func() *pairGraph
+	pairs func() *pairGraph
 }
 
 func newJobFacts(spec *model.JobSpec) *jobFacts {
 	return &jobFacts{
-		skippedWith:      sync.OnceValue(func() map[string]*model.Task { return skippedWith(spec, skipsByCondition) }),
-		consumers:        sync.OnceValue(func() map[string][]*model.Task { return consumersOf(spec) }),
-		paramOfSchedules: sync.OnceValue(func() string { return paramOfSchedules(spec) }),
-		pairs:            sync.OnceValue(func() *pairGraph { return newPairGraph(spec) }),
+		pairs: sync.OnceValue(func() *pairGraph { return newPairGraph(spec) }),
 	}
 }
 

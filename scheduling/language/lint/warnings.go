@@ -21,10 +21,6 @@ func Warnings(s *model.JobSpec) (found []Finding) {
 	for _, text := range model.StrictWarnings(title, s) {
 		add("", strings.TrimPrefix(text, title+": "))
 	}
-	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
-		add("", fmt.Sprintf("run.last_success is that of the whole job, not of each %s: "+
-			"use run.task_last_success in a task that does the whole load, or that calls a job for it", strings.Join(s.OverlapBy, " and ")))
-	}
 	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched model.Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {
 		add("", `a scheduled time is skipped while a run of the repeat trigger is active: `+
 			`set overlap = "queue" to run it afterwards, or "forbid" if that is intended`)
@@ -34,7 +30,7 @@ func Warnings(s *model.JobSpec) (found []Finding) {
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		add(t.Name, slices.Concat(commandWarnings(s, t), shardWarnings(t), skippedLoadWarnings(t))...)
+		add(t.Name, slices.Concat(commandWarnings(s, t), shardWarnings(t))...)
 	}
 	for i := range s.Notify {
 		if n := &s.Notify[i]; n.Kind == model.NotifyExec {
@@ -50,15 +46,6 @@ func Warnings(s *model.JobSpec) (found []Finding) {
 func commandWarnings(s *model.JobSpec, t *model.Task) []string {
 	code := unquoted(withoutReferences(scriptOf(t)))
 	return slices.Concat(programWarnings(t), scriptWarnings(s, t, code), loginWarnings(t, code))
-}
-
-// skippedLoadWarnings warns about an incremental load that its own exit code or another task's output can skip.
-func skippedLoadWarnings(t *model.Task) []string {
-	maySkip := t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0 || slices.ContainsFunc(t.ReferencesIn(t.When), t.IsOutput)
-	if maySkip && slices.Contains(t.References(), model.LastSuccessReference) {
-		return []string{"run.last_success advances even if this task is skipped: skip it only if there is nothing to load, and otherwise let it fail or poll"}
-	}
-	return nil
 }
 
 func shardWarnings(t *model.Task) []string {

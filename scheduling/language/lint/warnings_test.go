@@ -106,12 +106,3 @@ func TestPastedCode(t *testing.T) {
 		}
 	}
 }
-
-func TestWarningOfALoadThatCanBeSkipped(t *testing.T) {
-	for when, want := range map[string]int{"": 0, "${params.incremental}": 0, "${tasks.ready.output}": 1} {
-		s := model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "load", Command: "/load", Args: []string{"${run.last_success}"}, When: when}}}
-		if got := Texts(Warnings(&s)); len(got) != want {
-			t.Errorf("when = %q has the warnings %q", when, got)
-		}
-	}
-}

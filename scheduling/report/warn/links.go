@@ -102,9 +102,6 @@ func (s *state) problemsOf(spec *model.JobSpec, link model.Link, reads model.Rea
 		return fails("that job has paused = true, so its times are skipped: pause both jobs")
 	case link.Kind == model.LinkWait:
 		return s.problemsOfWait(spec, link.Task, target)
-	case link.Task != nil && link.Task.CallsPerShard() && target.ReadsLastSuccess():
-		return []string{fmt.Sprintf("job %s has one run.last_success for all shards, so a shard that has failed would miss data in the next run: "+
-			"pass each shard's item in params, and in that job %s", link.To.Name, useTaskLastSuccess)}
 	case link.Kind == model.LinkAfter:
 		return s.otherZone(target, spec)
 	}

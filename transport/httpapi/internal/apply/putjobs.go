@@ -103,6 +103,9 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	for i := range jobs {
 		command.Jobs[i].InheritsZone = inheritsZone[i]
 	}
+	if err := checkSharedLastSuccess(v, whole.Jobs[:len(jobs)]); err != nil {
+		return nil, err
+	}
 	for i, version := range others {
 		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
 	}

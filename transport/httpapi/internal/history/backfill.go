@@ -153,6 +153,11 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.
 func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*report.PastTimes) error {
+	if cmd := &req.command; !cmd.Again || cmd.Undone || cmd.Failed {
+		for _, j := range jobs {
+			req.state.LeaveOutFullLoads(j, cmp.Or(cmd.Given, &model.BackfillParams{}).Params)
+		}
+	}
 	queued := map[model.JobKey]int{}
 	for _, batch := range batchesOf(jobs) {
 		req.command.Jobs = batch

@@ -36,7 +36,7 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey)
 		return err
 	}
 	run, index, err := a.awaitRun(r, runRequest{
-		StartRun: fsm.StartRun{Job: key}, runTime: body.Time, startAt: body.At,
+		StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At,
 	}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err

@@ -29,6 +29,7 @@ type runOptions struct {
 func runCommand(a *app.App) *cobra.Command {
 	var o runOptions
 	var times runTimes
+	var again bool
 	cmd := &cobra.Command{
 		Use:   "run JOB",
 		Short: "Start a run of a job, now or later",
@@ -53,7 +54,7 @@ it.`,
 			if err != nil {
 				return app.Usage(cmd, err)
 			}
-			request := api.RunOptions{Params: params, IdempotencyKey: o.key}
+			request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: again}
 			if err := times.addTo(&request, cmd, client, a.Now()); err != nil {
 				return err
 			}
@@ -68,6 +69,7 @@ it.`,
 	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
 	flags.StringVar(&times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
+	flags.BoolVar(&again, "again", false, "run an incremental load for an old time even if it would load all data again")
 	flags.StringVar(&times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
 	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this duration, such as 90m")
 	o.watchFlags(cmd)

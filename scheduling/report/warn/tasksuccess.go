@@ -7,26 +7,12 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
-
-// useTaskLastSuccess is the advice for a job whose runs must not share run.last_success. A task that only begins a load must
-// not read the other value, which would advance even if the rest fails.
-const useTaskLastSuccess = "use run.task_last_success in a task that does the whole load, or that calls a job for it"
 
 // call is a task that calls another job.
 type call struct {
 	from model.JobKey
 	task *model.Task
-}
-
-// params returns the params of the call, with the source of each expression in place of its value.
-func (c call) params() map[string]string {
-	shown := map[string]string{}
-	for name, text := range c.task.Other.Params {
-		shown[name] = c.task.Show(text)
-	}
-	return shown
 }
 
 // ofIncrementalLoads reports changes that make an incremental load start from an unintended time. Each
@@ -49,23 +35,29 @@ func (w *warnings) ofIncrementalLoads(s *state) {
 			continue
 		}
 		spec := s.spec(key)
-		if spec == nil {
-			continue
-		}
-		ofJob, ofTask := spec.ReadsLastSuccess(), spec.ReadsTaskLastSuccess()
-		if !ofJob && !ofTask || w.outOfTime() {
-			continue
-		}
-		calls := slices.Concat(edited[key], s.storedCalls(key))
-		if ofJob {
-			w.ofSharedLastSuccess(s, spec, calls)
-		}
-		if ofTask {
-			w.ofCallParams(s, spec, calls)
+		if spec != nil && spec.ReadsTaskLastSuccess() && !w.outOfTime() {
+			w.ofCallParams(s, spec, slices.Concat(edited[key], s.storedCalls(key)))
+			w.ofReaders(s, spec)
 			w.ofChangedDefaults(s, spec)
 		}
 	}
-	w.ofPassedSuccesses(s)
+}
+
+// ofReaders reports the tasks of a changed job that are new and so start without a value, or whose nodes share one.
+func (w *warnings) ofReaders(s *state, spec *model.JobSpec) {
+	if !s.changes(spec.Key()) {
+		return
+	}
+	old := s.before.LatestVersion(spec.Key())
+	for _, t := range model.LoadsOf(spec, model.IsTaskLastSuccess).Readers {
+		if name := strings.TrimSuffix(t.Name, model.ListSuffix); old != nil && old.Task(name) == nil {
+			w.addf("job %s, task %q: the task is new, so run.task_last_success will be empty in its first run", spec.Key(), name)
+		}
+		if t.Shards.ForEachNode() && !t.Shards.Divides() {
+			w.addf("job %s, task %q: all nodes share run.task_last_success, so a node that was on standby or joins later misses data: "+
+				"read it in a job that this task calls for each node, with params = { host = node.name }", spec.Key(), t.Name)
+		}
+	}
 }
 
 // storedCalls returns the calls of a job from the jobs that are not part of the edit.
@@ -81,24 +73,6 @@ func (s *state) storedCalls(called model.JobKey) (calls []call) {
 		}
 	}
 	return calls
-}
-
-// ofSharedLastSuccess reports two calls that load different data with one run.last_success.
-func (w *warnings) ofSharedLastSuccess(s *state, spec *model.JobSpec, calls []call) {
-	calls = slices.DeleteFunc(slices.Clone(calls), func(c call) bool { return c.task.CallsPerShard() }) // problemsOf reports those
-	first := slices.IndexFunc(calls, func(c call) bool { return s.changes(c.from) || s.changes(spec.Key()) })
-	if first < 0 {
-		return
-	}
-	a, selecting := calls[first], lint.SelectingParam(spec)
-	for _, b := range calls {
-		if param := selecting(a.params(), b.params()); param != "" {
-			w.addf("job %s: task %q of job %s and task %q of job %s call it with different values of param %q, but it has one run.last_success, "+
-				"so a call that has failed would miss data in the next run: %s",
-				spec.Key(), a.task.Name, a.from.Name, b.task.Name, b.from.Name, param, useTaskLastSuccess)
-			return
-		}
-	}
 }
 
 // ofCallParams reports the calls whose params do not identify the data that they load, as run.task_last_success needs.

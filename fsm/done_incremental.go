@@ -1,0 +1,251 @@
+package fsm
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file decides when the work of an incremental load is done: whether a run has loaded its window, whether a later
+// run has covered a time, and whether a run for an old time can still be given its window.
+
+// loadCheck examines the loads of one run.
+type loadCheck struct {
+	model.Loads
+	c       *change
+	run     *model.Run
+	isValue func(reference string) bool
+}
+
+// checkLoads returns the check of the loads that a version of a run's job has.
+func checkLoads(c *change, r *model.Run, version *model.JobVersion, isValue func(string) bool) loadCheck {
+	c.chargeReads(len(version.Spec().Tasks))
+	return loadCheck{model.LoadsOf(version.Spec(), isValue), c, r, isValue}
+}
+
+// allLoaded reports whether all loads of the run have succeeded. A reader may have been skipped in favor of another one,
+// as when a condition chooses between a full and an incremental load. If the value was empty, a condition on it may also
+// have decided that there is nothing to load yet.
+func (l loadCheck) allLoaded(wasEmpty bool) bool {
+	chosen := slices.DeleteFunc(slices.Clone(l.Readers), l.wasNotChosen)
+	if len(chosen) > 0 {
+		return l.loaded(chosen...)
+	}
+	return !slices.ContainsFunc(l.Readers, func(t *model.Task) bool {
+		return !wasEmpty || !slices.ContainsFunc(t.ReferencesIn(t.When), l.isValue)
+	})
+}
+
+// wasNotChosen reports whether a task was skipped by a condition that reads only params and the last success.
+func (l loadCheck) wasNotChosen(t *model.Task) bool {
+	row := l.c.Task(l.run.ID, t.Name)
+	if t.When == "" || row == nil || row.State != model.TaskSkipped || row.Decided {
+		return false
+	}
+	isSkipped := func(name string) bool {
+		dependency := l.c.Task(l.run.ID, name)
+		return dependency != nil && dependency.State == model.TaskSkipped
+	}
+	return !slices.ContainsFunc(t.DependsOn, isSkipped) && !slices.ContainsFunc(t.ReferencesIn(t.When), func(reference string) bool {
+		_, isParam := model.ParamReference(reference)
+		return !isParam && !l.isValue(reference)
+	})
+}
+
+// loaded reports whether the given tasks and their consumers have done all of their work.
+func (l loadCheck) loaded(first ...*model.Task) bool {
+	steps := l.Steps(first, l.wasNotChosen)
+	l.c.chargeReads(len(steps))
+	for _, t := range steps {
+		// A task has no row if it was added to the job after the run.
+		if row := l.c.Task(l.run.ID, t.Name); row != nil && !(didAllWork(row) && l.callsLoaded(t)) {
+			return false
+		}
+	}
+	return true
+}
+
+// didAllWork reports whether a task has succeeded without skipping a part of its work.
+func didAllWork(t *model.RunTask) bool {
+	return t.DidWork() && (t.IdleCalls == 0 || t.MarkedDone != nil) && t.Skipped == 0 && len(t.LeftOut) == 0 && !t.OmitsDrained
+}
+
+// callsLoaded reports whether the runs to which a task has passed the value have loaded their data.
+func (l loadCheck) callsLoaded(t *model.Task) bool {
+	if !t.CallsJob() {
+		return true
+	}
+	isPassed := func(reference string) bool {
+		name, isParam := model.ParamReference(reference)
+		return isParam && slices.ContainsFunc(t.ReferencesIn(t.Other.Params[name]), l.isValue)
+	}
+	for s := range l.c.ShardsOfTask(l.run.ID, t.Name) {
+		child := l.c.Run(cmp.Or(s.Child, l.c.Task(l.run.ID, t.Name).Child))
+		if child == nil || child.State != model.RunSucceeded { // the call may have been marked as done
+			continue
+		}
+		version := l.c.Version(child.JobKey(), child.Version)
+		if version != nil && !checkLoads(l.c, child, version, isPassed).allLoaded(false) {
+			return false
+		}
+	}
+	return true
+}
+
+// skippedLoad reports whether a run that has succeeded must not advance run.last_success because it has skipped a load.
+func skippedLoad(c *change, r *model.Run) bool {
+	if !r.ReadsLastSuccess || r.State != model.RunSucceeded || !c.supports(model.FeatureWholeLoads) {
+		return false
+	}
+	return !checkLoads(c, r, c.Version(r.JobKey(), r.Version), model.IsLastSuccess).allLoaded(r.LastSuccess == 0)
+}
+
+// isCovered reports whether later runs of an incremental job have done the work of a time, given its row and its request.
+// One of them may be nil, and the row may come from the archive. A time that a person has asked to load once more is never
+// covered.
+func (v *View) isCovered(row *model.Fire, b *model.Backfill) bool {
+	if b == nil {
+		return v.coversTime(row.JobKey(), row.Last(), row)
+	}
+	return (b.UnlessDone && row != nil && row.Result != model.RunSucceeded || b.Row != 0) && !b.HadParams && v.coversTime(b.JobKey(), b.Time, row)
+}
+
+// coversTime implements isCovered for the times of a row up to t. It reads no runs, because they leave the history.
+func (v *View) coversTime(key model.JobKey, t model.Time, row *model.Fire) bool {
+	job := v.Job(key)
+	if job == nil || !v.supports(model.FeatureWholeLoads) {
+		return false
+	}
+	version := v.Version(key, job.Version)
+	if !isIncremental(version) {
+		return false
+	}
+	if row != nil {
+		if then := v.Version(key, row.Version); then != nil && !isIncremental(then) {
+			return false
+		}
+	}
+	spec := version.Spec()
+	done, loads := succeededBeforeFailure(version, row), model.LoadsOf(spec, model.IsSuccessReference)
+	var behind, ahead []*model.Task
+	for _, reader := range loads.Readers {
+		if v.hasLoadedPast(version, reader, t) {
+			ahead = append(ahead, reader)
+		} else {
+			behind = append(behind, reader)
+		}
+	}
+	if slices.ContainsFunc(loads.Steps(behind, nil), func(step *model.Task) bool { return !done[step.Name] }) {
+		return false
+	}
+	for _, step := range loads.Steps(ahead, nil) {
+		done[step.Name] = true
+	}
+	remains := func(task model.Task) bool { return !done[task.Name] && task.RunIf != model.RunIfAnyFailed }
+	return !slices.ContainsFunc(spec.Tasks, remains) && !v.isAwaited(spec)
+}
+
+func isIncremental(version *model.JobVersion) bool {
+	return version.Outline().ReadsLastSuccess || version.Outline().ReadsTaskLastSuccess
+}
+
+// succeededBeforeFailure returns the tasks that must have succeeded for the failed task of a row to start.
+func succeededBeforeFailure(version *model.JobVersion, row *model.Fire) map[string]bool {
+	succeeded := map[string]bool{}
+	if row == nil || row.Failure == nil {
+		return succeeded
+	}
+	for queue := []string{row.Failure.Task}; len(queue) > 0; queue = queue[1:] {
+		t := version.Task(queue[0])
+		if t == nil || !t.StopsAtFailure() {
+			continue
+		}
+		for _, name := range t.DependsOn {
+			if !succeeded[name] {
+				succeeded[name], queue = true, append(queue, name)
+			}
+		}
+	}
+	return succeeded
+}
+
+// hasLoadedPast reports whether the last success that a task reads is after t. The ledger does not record the params of a
+// time, so this must hold for the params of every schedule.
+func (v *View) hasLoadedPast(version *model.JobVersion, reader *model.Task, t model.Time) bool {
+	spec, key := version.Spec(), version.JobKey()
+	schedules := spec.Schedules
+	if len(schedules) == 0 {
+		schedules = make([]model.Schedule, 1)
+	}
+	if !slices.ContainsFunc(reader.References(), model.IsTaskLastSuccess) {
+		differs := func(s model.Schedule) bool { return !maps.Equal(s.Params, schedules[0].Params) }
+		return v.Stats(key) != nil && v.Stats(key).SucceededFor > t && !slices.ContainsFunc(schedules, differs)
+	}
+	return !slices.ContainsFunc(schedules, func(s model.Schedule) bool {
+		params, _ := spec.ResolveLoggedParams(s.Params)
+		record, _ := v.taskSuccessOf(key, loadingTask(version, reader.Name), model.ParamsDigest(params))
+		return record.For <= t
+	})
+}
+
+// isAwaited reports whether another job needs a success of a job for each of its times.
+func (v *View) isAwaited(spec *model.JobSpec) bool {
+	key := spec.Key()
+	startsJob := func(n model.Notify) bool {
+		return n.Kind == model.NotifyJob && slices.Contains(n.On, model.EventSuccess)
+	}
+	if First(v.Followers(key)) != nil || slices.ContainsFunc(spec.Notify, startsJob) {
+		return true
+	}
+	waits := func(link model.Link) bool { return link.Kind == model.LinkWait && link.To == key }
+	for user := range v.Users(key.Namespace, key.Name) {
+		if slices.ContainsFunc(v.currentSpec(user).Links(), waits) {
+			return true
+		}
+	}
+	return false
+}
+
+// lacksSuccess reports whether a new run has an empty last success although a run for a later time has succeeded. Such a
+// run would load all data again.
+func lacksSuccess(v *View, r *model.Run) bool {
+	key := r.JobKey()
+	if stats := v.Stats(key); r.ReadsLastSuccess && r.LastSuccess == 0 && stats != nil && stats.SucceededFor > r.RunTime() {
+		return true
+	}
+	// order does not matter: any such task gives the same result
+	for task, value := range r.TaskLastSuccess {
+		if value != 0 {
+			continue
+		}
+		if record, _ := v.taskSuccessOf(key, loadingTask(v.Version(key, r.Version), task), paramsDigest(r)); record.For > r.RunTime() {
+			return true
+		}
+	}
+	return false
+}
+
+// LacksLastSuccess reports whether a new run for a past time of a job would load all data again. given are the params of
+// the request.
+func (v *View) LacksLastSuccess(key model.JobKey, t BackfillTime, given map[string]string) bool {
+	job := v.Job(key)
+	if job == nil || !isIncremental(v.Version(key, job.Version)) {
+		return false
+	}
+	spec := v.Version(key, job.Version).Spec()
+	run := v.newRun(job, spec, model.Origin{Trigger: model.TriggerBackfill, For: t.Time, Jitter: t.Jitter}, "", t.Time)
+	run.Params, _ = spec.ResolveLoggedParams(spec.WithScheduleParams(given, t.Schedules))
+	setFirstLastSuccess(&change{View: *v}, run) // it only reads
+	return run.SuccessUnknown
+}
+
+// refuseUnknownSuccess refuses a run that a person has requested, if it would have no last success to start from.
+func refuseUnknownSuccess(r *model.Run) error {
+	if !r.SuccessUnknown || !r.ByHand() {
+		return nil
+	}
+	return fmt.Errorf("%w: %w", model.ErrConflict, r.UnknownSuccessError())
+}

@@ -1,0 +1,24 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+)
+
+// LeaveOutFullLoads removes the times for which a new run of an incremental job would load all data again. params are
+// those of the request.
+func (s *State) LeaveOutFullLoads(p *PastTimes, params map[string]string) {
+	before := len(p.Times)
+	p.Times = slices.DeleteFunc(p.Times, func(t fsm.BackfillTime) bool { return s.LacksLastSuccess(p.JobKey, t, params) })
+	if len(p.Times) == before {
+		return
+	}
+	p.LeftOut, p.First, p.Last = p.LeftOut+before-len(p.Times), 0, 0
+	if len(p.Times) > 0 {
+		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
+	}
+	p.Note = strings.TrimSuffix("times whose last success is not known are left out, because they would load all data again: "+
+		"if that is intended, add --again; "+p.Note, "; ")
+}

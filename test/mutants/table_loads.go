@@ -1,0 +1,35 @@
+package main
+
+// loadMutants break the rules of incremental loads.
+var loadMutants = []mutant{
+	{
+		name: "skipped-load-counts", breaks: "a run that has skipped its load advances run.last_success.",
+		promise: "an incremental load has no gap.",
+		edits:   []edit{{"fsm/run.go", `r.SkippedLoad = skippedLoad(c, &r)`, ``}},
+		test:    "^TestARunThatSkipsItsLoadMovesNoLastSuccess$", in: "./fsm",
+	},
+	{
+		name: "side-run-moves-load", breaks: "a side run advances run.last_success.",
+		promise: "a side run changes nothing for the regular work.",
+		edits:   []edit{{"fsm/run_lastsuccess.go", `return r.DidRegularWork() &&`, `return r.State == model.RunSucceeded &&`}},
+		test:    "^TestASideRunMovesOnlyTheValuesOfItsOwnParams$", in: "./fsm",
+	},
+	{
+		name: "load-ignores-consumers", breaks: "run.task_last_success advances although the task that stores the data has failed.",
+		promise: "an incremental load has no gap.",
+		edits:   []edit{{"fsm/done_incremental.go", `steps := l.Steps(first, l.wasNotChosen)`, `steps := first`}},
+		test:    "^TestATaskSuccessWaitsForItsConsumers$", in: "./fsm",
+	},
+	{
+		name: "load-covers-awaited-time", breaks: "a later load covers a time that another job still needs.",
+		promise: "followers and waiters get each time.",
+		edits:   []edit{{"fsm/done_incremental.go", ` && !v.isAwaited(spec)`, ``}},
+		test:    "^TestALaterLoadCoversAFailedTime$", in: "./fsm",
+	},
+	{
+		name: "old-load-starts-empty", breaks: "a run for an old time gets an empty last success.",
+		promise: "all data is loaded again only with --again.",
+		edits:   []edit{{"fsm/run_lastsuccess.go", `r.SuccessUnknown = readsSuccesses(r)`, `r.SuccessUnknown = false && readsSuccesses(r)`}},
+		test:    "^TestARunForAnOldTimeNeedsItsLastSuccessOrAgain$", in: "./fsm",
+	},
+}
