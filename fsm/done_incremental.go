@@ -143,9 +143,17 @@ func (v *View) coversTime(key model.JobKey, t model.Time, row *model.Fire) bool 
 	}
 	for _, step := range loads.Steps(ahead, nil) {
 		done[step.Name] = true
+		for _, name := range step.DependsOn {
+			done[name] = done[name] || isCheck(version.Task(name))
+		}
 	}
 	remains := func(task model.Task) bool { return !done[task.Name] && task.RunIf != model.RunIfAnyFailed }
 	return !slices.ContainsFunc(spec.Tasks, remains) && !v.isAwaited(spec)
+}
+
+// isCheck reports whether a task decides if the tasks after it can run. Before a load, it has no work of its own for a time.
+func isCheck(t *model.Task) bool {
+	return t.Poll != nil || t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0
 }
 
 func isIncremental(version *model.JobVersion) bool {

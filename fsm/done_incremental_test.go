@@ -173,3 +173,16 @@ func TestARunForAnOldTimeNeedsItsLastSuccessOrAgain(t *testing.T) {
 		l.took(l.endOldest(model.AttemptFailed).UnknownSuccessError())
 	}
 }
+
+func TestALaterLoadCoversATimeWhoseCheckHasFailed(t *testing.T) {
+	for _, codes := range []*model.ExitCodes{nil, skipCode} {
+		first := process("first")
+		first.ExitCodes = codes
+		l := loaderLab(t, first, loader("main", "first"))
+		failed := l.fireLoad("first/0")
+		l.fireLoad("")
+		if way := UndoneAs(l.view(), l.view().Fire(key("a"), failed), nil); (way == "") != (codes != nil) {
+			t.Errorf("with the exit codes %v, the time is undone as %q", codes, way)
+		}
+	}
+}
