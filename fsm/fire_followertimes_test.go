@@ -175,3 +175,27 @@ func TestAnOldTimeOfAFollowerDoesNotReplaceANewerOne(t *testing.T) {
 		t.Error("only the newer run may replace the other one")
 	}
 }
+
+func TestARestoreKeepsTheHeldTimesOfAFollower(t *testing.T) {
+	old := newFollowerLab(t, "", 0)
+	old.pause("b", true)
+	old.upstreamSucceeds(2)
+	for catchUp, want := range map[bool]string{false: "skipped", true: "succeeded"} {
+		l := &followerLab{lab: labWithNodes(t)}
+		l.now = old.now + minute
+		l.mustRestore(old.backedUp(), model.RestoreOptions{CatchUp: catchUp})
+		l.pause("b", false)
+		l.drain(false)
+		l.wantLedger(want, want)
+	}
+}
+
+func TestAnUpdateRecordsAndWithdrawsAPassedTime(t *testing.T) {
+	l := &followerLab{lab: newLab(t)}
+	l.put(spec("b", 1))
+	for i, want := range [][]string{{model.UndoneMissed}, nil} {
+		put := model.PutJob{Spec: spec("b", 2+i), Next: make([]model.Time, 2+i), Passed: []model.PassedTime{{Time: l.now - second, Undo: i == 1}}}
+		l.must(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{put}})
+		l.wantLedger(want...)
+	}
+}

@@ -168,12 +168,45 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	if p.KeepPause && deleted != nil && c.supports(model.FeatureRevivePaused) {
 		pauseAsBefore(c, &deleted.Job, at)
 	}
+	recordPassedTimes(c, p, at)
 	if c.supports(model.FeatureBackfillsResume) {
 		// A queued backfill may be blocked because a parameter has no default. The new version may add the default.
 		startBackfills(c, key, at)
 	}
 	syncRepeat(c, key, at)
 	return result
+}
+
+// recordPassedTimes gives an outcome to the times that an update has moved into the past, so that they can be healed. It
+// removes that outcome if a later update moves the time back before anyone has asked for a run.
+func recordPassedTimes(c *change, p *model.PutJob, at model.Time) {
+	if !c.supports(model.FeaturePassedTimes) {
+		return
+	}
+	key := p.Spec.Key()
+	job := c.Job(key)
+	for _, t := range p.Passed {
+		old := c.Fire(key, t.Time)
+		switch {
+		case c.Backfill(key, t.Time) != nil:
+		case t.Undo && old.MovedIntoPast():
+			stats := c.statsFor(key)
+			stats.Fires--
+			c.putStats(stats)
+			c.deleteFire(old)
+		case !t.Undo && old == nil && t.Time > 0 && t.Time <= at && t.Schedule >= 0 && t.Schedule < len(p.Spec.Schedules):
+			f := &model.Fire{
+				Namespace: key.Namespace, Job: key.Name, ScheduledAt: t.Time, Version: job.Version, Schedule: t.Schedule,
+				Outcome: model.OutcomeSkipped, Reason: model.ReasonMissed,
+			}
+			text := fmt.Sprintf("version %d moved the job's run to this time, which had passed when it was applied at %s", job.Version, at.Seconds())
+			f.Cause = (&model.Cause{Kind: model.CauseChanged, By: c.actor.String(), From: at, Text: text}).Bounded()
+			if job.Paused {
+				f.Reason = model.ReasonPaused
+			}
+			settleFire(c, f, nil, at)
+		}
+	}
 }
 
 // precursorOf returns the rollback target of a new version that changes only calendars. The target is the latest

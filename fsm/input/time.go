@@ -42,7 +42,7 @@ func parseTime(s string, now time.Time, dir Direction) (time.Time, bool) {
 		return now.Add(d), true
 	}
 	if wall, ok := WallTime(s, now, dir); ok {
-		return SameClock(wall, now.Location()), true
+		return LocalTime(wall, now.Location()), true
 	}
 	return parseAs(s, time.RFC3339, "2006-01-02T15:04Z07:00", "2006-01-02 15:04:05Z07:00", "2006-01-02 15:04Z07:00")
 }
@@ -63,6 +63,9 @@ func WallTime(s string, now time.Time, dir Direction) (time.Time, bool) {
 	}
 	return t, true
 }
+
+// HasDate reports whether a time without an offset names its day.
+func HasDate(s string) bool { return strings.Contains(s, "-") }
 
 // SameClock returns the time at which the clocks of a zone show what those of t's zone show at t.
 func SameClock(t time.Time, zone *time.Location) time.Time {

@@ -22,4 +22,7 @@ type TimeChange struct {
 	OldNext Time `json:"old_next"`
 	// NewNext is the time of the next run with the change, or null if there is none.
 	NewNext Time `json:"new_next"`
+	// Missed is the first time that the change moves from the future into the past. It is recorded as skipped, so that it
+	// can be healed.
+	Missed Time `json:"missed,omitzero"`
 }

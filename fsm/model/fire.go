@@ -125,6 +125,12 @@ func (f *Fire) Late() bool { return f.StartedAt > f.DueAt().Add(LateAfter) }
 // it was decided at its first occurrence.
 func (f *Fire) Healable() bool { return f.Outcome == OutcomeSkipped && !f.Cause.Is(CauseRepeated) }
 
+// MovedIntoPast reports whether the fire's time was missed because an update of its schedule had moved it into the past.
+// f may be nil.
+func (f *Fire) MovedIntoPast() bool {
+	return f != nil && f.Outcome == OutcomeSkipped && f.Cause.Is(CauseChanged) && f.Reason != ReasonSuperseded
+}
+
 // MayHaveRun reports whether a restore has skipped the fire's times, so that they may have run after the backup was made.
 // f may be nil.
 func (f *Fire) MayHaveRun() bool {

@@ -38,6 +38,9 @@ func (s *JobSpec) HasPins() bool { return slices.ContainsFunc(s.Schedules, Sched
 // SameButForCalendars reports whether two versions differ at most in the parts that the cluster maintains: the copies
 // of their calendars, and their pins.
 func (v *JobVersion) SameButForCalendars(other *JobVersion) bool {
+	if v.InheritsZone != other.InheritsZone {
+		return false
+	}
 	written := func(v *JobVersion) []byte {
 		spec := *v.Spec()
 		spec.Schedules = slices.Clone(spec.Schedules)

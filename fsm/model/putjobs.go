@@ -34,10 +34,12 @@ type PutJob struct {
 	Passed []PassedTime `codec:"ps,omitempty"`
 }
 
-// PassedTime is a past time of one of a job's schedules.
+// PassedTime is a past time that an update of a job's schedules affects.
 type PassedTime struct {
 	Time     Time `codec:"t"`
 	Schedule int  `codec:"s,omitempty"`
+	// Undo is set if an earlier update has recorded Time as missed, and this one moves it back into the future.
+	Undo bool `codec:"u,omitempty"`
 }
 
 // JobExists returns the error for a job that was to be created and exists already.

@@ -69,7 +69,7 @@ type explanation struct {
 
 func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
 	return &explanation{
-		State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker,
+		State: s, answer: api.Why{Job: j.Key}, job: j, zone: s.ZoneOf(j), asker: asker,
 		locale: translation.LocaleOf(s.Language), localized: map[*model.Cause]bool{},
 	}
 }
@@ -79,8 +79,8 @@ func (e *explanation) text(format string, args ...any) string { return e.locale.
 func (e *explanation) word(english string) string { return e.locale.Word(english) }
 
 // ZoneOf returns the zone that a job names: the first zone of its schedules that this machine knows, or else its own
-// timezone. It is nil if there is none, or the job is nil.
-func ZoneOf(j *catalog.Job) *time.Location {
+// or inherited timezone. It is nil if there is none, or the job is nil.
+func (s *State) ZoneOf(j *catalog.Job) *time.Location {
 	if j == nil || j.Version == nil {
 		return nil
 	}
@@ -89,7 +89,7 @@ func ZoneOf(j *catalog.Job) *time.Location {
 			return zone
 		}
 	}
-	if name := j.Version.Spec().Timezone; name != "" {
+	if name := s.ZoneOfJob(j.Version); name != "" {
 		zone, _ := cron.LoadZone(name) // nil if this machine does not know it
 		return zone
 	}

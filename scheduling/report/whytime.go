@@ -17,21 +17,19 @@ import (
 )
 
 // WhyAt explains what a job did at a time, which is written as for input.Time: in the zone that the job names, or
-// else in the asker's. The error wraps model.ErrInvalid.
+// else a date in UTC and a time of day in the asker's zone. The error wraps model.ErrInvalid.
 func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Why, error) {
 	e := s.explanationOf(j, asker)
 	now := s.Now.Time().In(cmp.Or(e.zone, asker))
+	if _, isLocal := input.WallTime(text, now, input.Past); isLocal && input.HasDate(text) {
+		now = now.In(cmp.Or(e.zone, time.UTC))
+	}
 	at, err := input.Time(text, now, input.Past)
 	if err != nil {
 		return api.Why{}, fmt.Errorf("%w: at: %w", model.ErrInvalid, err)
 	}
 	e.leaderless()
 	if wall, ok := input.WallTime(text, now, input.Past); ok && !input.SameClock(at, time.UTC).Equal(wall) {
-		start, end := at.ZoneBounds() // it lies on either side of the gap
-		if input.SameClock(at, time.UTC).Before(wall) {
-			start = end
-		}
-		at = start
 		e.line("There was no %s in %s: daylight saving time moved the clocks forward to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
 	}
 	e.explainTime(e.around(at), at.Location())

@@ -62,15 +62,17 @@ func TestPlanShowsTheConsequencesOfAnEdit(t *testing.T) {
 	env = nil
 
 	const prune = " --prune --all-namespaces -"
-	warnings := []string{"loses a run", "active run " + active, "delayed run " + delayed, "old-mail: deleting it ends its pause", "first/moved (second/moved"}
-	rota("", "delete --dry-run old-dump", 0, warnings[1:3]...)
+	warnings := []string{"active run " + active, "delayed run " + delayed, "old-mail: deleting it ends its pause", "first/moved (second/moved"}
+	rota("", "delete --dry-run old-dump", 0, warnings[:2]...)
 	rota(after, "apply --fail-on-warning"+prune, 1, warnings...)
 	rota(after, "plan"+prune, 3, warnings...)
-	rota(after, "plan --markdown --fail-on-warning"+prune, 1, "# warning: job load", "# warning: job old-dump", "last run none", "old next ", "new next ")
-	_, advice, _ := strings.Cut(rota(after, "apply"+prune, 0, warnings...).Stderr, `start that run with "rota `)
-	advice, _, _ = strings.Cut(advice, `"`)
-	rota("", advice+" --wait", 0)
-	rota("", "runs load", 0, "backfill")
+	rota(after, "plan --markdown --fail-on-warning"+prune, 1, "it has passed", "# warning: job old-dump", "last run none", "old next ", "new next ")
+	rota(after, "apply"+prune, 0, warnings...)
+	rota("", "why load", 0, "skipped (missed)", "rota heal load")
+	rota(strings.Replace(after, "0 8", "0 16", 1), "apply -", 0) // the day has its run again
+	rota("", "heal load --undone --since 1d", 0, "Would queue 0 times")
+	rota(after, "apply -", 0)
+	rota("", "heal load --undone --since 1d --yes --wait", 0, "Queued 1 time")
 
 	rota(after, "plan --fail-on-warning"+prune, 1, "run twice")
 	rota("", "delete first/moved", 0)

@@ -32,8 +32,11 @@ type Job struct {
 	ScheduleWords []string `json:"schedule_words,omitempty"`
 	// After lists the jobs whose successes start a run of this job.
 	After []string `json:"after,omitempty"`
-	// AfterWhen is the condition on the jobs in after: any or same_day. It is omitted if all of them must succeed.
+	// AfterWhen is the condition on the jobs in after: all, any or same_day. If it is omitted, all of them must succeed.
 	AfterWhen string `json:"after_when,omitempty"`
+	// Timezone is the IANA time zone in which dates for the job are read: its own, that of its schedules, or that of the
+	// jobs that it follows. It is set only in the response for a single job, and only if the job has such a zone.
+	Timezone string `json:"timezone,omitempty"`
 	// Triggers describes each trigger by its kind and its path.
 	Triggers []string `json:"triggers,omitempty"`
 	// FollowedBy lists the jobs that run after this job. It is set only in the response for a single job.

@@ -117,9 +117,10 @@ func (s *state) origin(spec *model.JobSpec) *model.JobSpec {
 	return spec
 }
 
-// otherZone reports a job that inherits its run.time, and reads it in UTC only because it names no zone.
+// otherZone reports a job that inherits its run.time, and reads it in UTC only because it names no zone. That is so if
+// it has a schedule, or was applied before jobs inherited zones.
 func (s *state) otherZone(starter, started *model.JobSpec) []string {
-	if own, ok := started.Zone(); !ok || own != "" {
+	if own, ok := started.Zone(); !ok || own != "" || s.inheritsZone(started.Key()) {
 		return nil
 	}
 	zone, _ := starter.Zone()

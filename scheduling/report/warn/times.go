@@ -31,8 +31,8 @@ func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
 		if w.outOfTime() {
 			break
 		}
-		c := comparison{view: s.before, job: latest.JobKey(), name: key, now: s.At, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
-		c.stopped = s.before.Job(c.job) == nil || c.job == key && latest.Spec().Paused && spec.Paused
+		c := newComparison(s.before, latest, spec, s.At)
+		c.recorded = s.Jobs[i].Passed
 		changes = append(changes, c.summary())
 		if s.inShadow(key) {
 			continue
@@ -45,6 +45,22 @@ func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
 		}
 	}
 	return changes
+}
+
+// PassedTimes returns the times that an update of a job moves from the future into the past, and the times for which it
+// undoes such a move.
+func PassedTimes(before *fsm.View, spec *model.JobSpec, now model.Time) []model.PassedTime {
+	job := before.Job(spec.Key())
+	if job == nil || job.Shadow || len(spec.Schedules) == 0 {
+		return nil
+	}
+	latest := before.Version(job.Key(), job.Version)
+	if equal(latest.Spec().Schedules, spec.Schedules) {
+		return nil
+	}
+	c := newComparison(before, latest, spec, now)
+	c.warnings()
+	return c.passed
 }
 
 // renames returns a function that finds the deleted job that a new job probably replaces, or nil. That job has the same
@@ -96,6 +112,14 @@ type comparison struct {
 	// stopped is true if the old times would not have run either, because the job is deleted or stays paused by its file.
 	// A pause during a rename is meant to be short, and does not count.
 	stopped bool
+	// passed is filled by warnings. recorded has the times that the edit records as missed, which need no warning.
+	passed, recorded []model.PassedTime
+}
+
+func newComparison(v *fsm.View, latest *model.JobVersion, spec *model.JobSpec, now model.Time) *comparison {
+	c := &comparison{view: v, job: latest.JobKey(), name: spec.Key(), now: now, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
+	c.stopped = v.Job(c.job) == nil || c.job == c.name && latest.Spec().Paused && spec.Paused
+	return c
 }
 
 func (c *comparison) summary() model.TimeChange {
@@ -106,6 +130,9 @@ func (c *comparison) summary() model.TimeChange {
 		change.OldNext = c.old.NextRun(c.now, spent...).Time
 	}
 	change.NewNext = c.next.NextRun(c.now, spent...).Time
+	if len(c.recorded) > 0 && !c.recorded[0].Undo {
+		change.Missed = c.recorded[0].Time
+	}
 	return change
 }
 
@@ -144,7 +171,7 @@ func (c *comparison) warnings() []string {
 			if len(removed) == 0 || len(added) == 0 {
 				continue
 			}
-			if found := c.describeMove(p, removed, added); found != nil {
+			if found := c.describeMove(p, removed, added); found != nil || c.passed != nil {
 				return found
 			}
 			if c.local(removed[0]).Month() == c.local(added[0]).Month() { // a week can hide a move between two months
@@ -174,9 +201,10 @@ func (c *comparison) differing(blocks, others cronspec.Timetable, p period) cron
 // common reports whether both timetables ask for a run at a time.
 func (c *comparison) common(t model.Time) bool { return c.old.At(t).Runs() && c.next.At(t).Runs() }
 
-// describeMove returns nil if the period has the expected number of runs after the removed times become the added ones.
+// describeMove returns nil if the period has the expected number of runs after the removed times become the added ones, or
+// if the edit records the lost runs. It cannot do that if it renames the job.
 func (c *comparison) describeMove(p period, removed, added []model.Time) (found []string) {
-	_, dropped := c.split(removed)
+	before, dropped := c.split(removed)
 	passed, coming := c.split(added)
 	if len(coming) == len(dropped) {
 		return nil
@@ -187,10 +215,20 @@ func (c *comparison) describeMove(p period, removed, added []model.Time) (found 
 		return []string{fmt.Sprintf("%s gets an extra run: the job has run for %s, and is due again at %s; to avoid that, apply the change after that time, or pause the job until then",
 			p, c.format(ran[len(ran)-1]), c.format(coming[0]))}
 	}
+	for _, t := range before {
+		if f := c.view.Fire(c.job, t); f.MovedIntoPast() && !slices.Contains(ran, t) && len(c.passed) < len(coming)-len(dropped) {
+			c.passed = append(c.passed, model.PassedTime{Time: t, Undo: true})
+		}
+	}
 	passed = slices.DeleteFunc(passed, func(t model.Time) bool { return slices.Contains(ran, t) })
 	lost := min(len(dropped)-len(coming), min(len(removed), len(added))-total)
 	for i := 0; i < lost && !c.stopped; i++ { // one range for all of them could include times that have run
 		t := passed[len(passed)-lost+i]
+		schedule := slices.IndexFunc(c.next, func(b cronspec.Block) bool { return cronspec.Timetable{b}.At(t).Runs() })
+		c.passed = append(c.passed, model.PassedTime{Time: t, Schedule: schedule})
+		if len(c.recorded) > 0 {
+			continue
+		}
 		backfill := fmt.Sprintf("rota backfill %s --again --from %s --to %s", c.name, t.Seconds(), t.Add(model.Duration(time.Second)).Seconds())
 		found = append(found, fmt.Sprintf(`%s loses a run: the job is no longer due at %s, and its new time %s has passed; after the change, start that run with "%s"`,
 			p, c.format(dropped[i]), c.format(t), backfill))

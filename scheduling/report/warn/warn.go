@@ -89,12 +89,15 @@ type state struct {
 	specs     map[model.JobKey]*model.JobSpec
 	unchanged map[model.JobKey]bool
 	shadow    map[model.JobKey]bool
+	// inheriting has the jobs of the edit that inherit their time zone.
+	inheriting map[model.JobKey]bool
 }
 
 func newState(before *fsm.View, edit *model.Edit) *state {
-	s := &state{edit, before, map[model.JobKey]*model.JobSpec{}, map[model.JobKey]bool{}, map[model.JobKey]bool{}}
+	s := &state{edit, before, map[model.JobKey]*model.JobSpec{}, map[model.JobKey]bool{}, map[model.JobKey]bool{}, map[model.JobKey]bool{}}
 	for i := range edit.Jobs {
 		s.specs[edit.Jobs[i].Spec.Key()] = &edit.Jobs[i].Spec
+		s.inheriting[edit.Jobs[i].Spec.Key()] = edit.Jobs[i].InheritsZone
 	}
 	for _, result := range edit.Result.Jobs {
 		s.unchanged[result.Job], s.shadow[result.Job] = !result.Changed, result.Shadow
@@ -120,6 +123,13 @@ func (s *state) spec(key model.JobKey) *model.JobSpec {
 func (s *state) changes(key model.JobKey) bool {
 	_, edited := s.specs[key]
 	return edited && !s.unchanged[key]
+}
+
+func (s *state) inheritsZone(key model.JobKey) bool {
+	if _, edited := s.specs[key]; edited {
+		return s.inheriting[key]
+	}
+	return s.before.LatestVersion(key).InheritsZone
 }
 
 func (s *state) inShadow(key model.JobKey) bool {

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -32,7 +33,7 @@ type prepared struct {
 	readOnly bool
 }
 
-// pinMovedTimes adds the pins to the jobs of a command, and returns by how many bytes that enlarges it at most.
+// pinMovedTimes adds the pins and the passed times to the jobs of a command, and returns by how many bytes that enlarges it at most.
 func pinMovedTimes(command *prepared) (added int, err error) {
 	const framing = 8 // of one more field in an entry
 	for i := range command.Jobs {
@@ -42,6 +43,12 @@ func pinMovedTimes(command *prepared) (added int, err error) {
 			return 0, err
 		}
 		command.warnings = append(command.warnings, warnings...)
+		if command.before.Settings().CheckFeature(model.FeaturePassedTimes) == nil {
+			job.Passed = warn.PassedTimes(command.before, &job.Spec, command.At)
+		}
+		if job.Passed != nil {
+			added += framing + len(model.Marshal(job.Passed))
+		}
 		if job.Local != nil {
 			added += framing + len(model.Marshal(job.Local))
 		}

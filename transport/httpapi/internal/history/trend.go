@@ -21,7 +21,7 @@ const slowdownsTimeLimit = 5 * time.Second
 func GetTrend(r *http.Request, s *report.State) (any, error) {
 	q := r.URL.Query()
 	key, badKey := decode.JobKeyOf(r)
-	trend, badPeriods := periodsOf(q, s.Now, cmp.Or(report.ZoneOf(s.Catalog().Job(key)), time.UTC))
+	trend, badPeriods := periodsOf(q, s.Now, cmp.Or(s.ZoneOf(s.Catalog().Job(key)), time.UTC))
 	if err := cmp.Or(badKey, badPeriods, s.CheckHistory(key)); err != nil {
 		return nil, err
 	}

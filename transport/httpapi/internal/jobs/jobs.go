@@ -47,7 +47,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		if n != job.Version {
 			showOlder(&row, kept)
 		}
-		row.Spec = kept.ExplicitSpec().Redacted()
+		row.Spec, row.Timezone = kept.ExplicitSpec().Redacted(), v.Now.ZoneOfJob(kept)
 		if language != "" {
 			row.ScheduleWords = report.ScheduleWords(row.Spec, language)
 		}

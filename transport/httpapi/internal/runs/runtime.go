@@ -13,7 +13,9 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 	if req.runTime == "" && req.startAt == "" || cmd.Version == uncheckedVersion {
 		return nil
 	}
-	spec := v.Version(cmd.Job, cmd.Version).Spec()
+	version := v.Version(cmd.Job, cmd.Version)
+	spec := new(*version.Spec())
+	spec.Timezone = v.ZoneOfJob(version)
 	if cmd.Time, err = expr.TimeInJob(spec, req.runTime, cmd.At, input.Past); err != nil {
 		return respond.BadRequest("time: %s", err)
 	}

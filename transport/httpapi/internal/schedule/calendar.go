@@ -36,7 +36,7 @@ func GetTimezones(r *http.Request, s *report.State) (any, error) {
 			return nil, err
 		}
 		job := s.Catalog().Job(key)
-		answer.Zones[name] = cmp.Or(report.ZoneOf(job), time.UTC).String()
+		answer.Zones[name] = cmp.Or(s.ZoneOf(job), time.UTC).String()
 		if job != nil && (job.Row == nil || job.Row.Deleting) {
 			answer.Deleted = append(answer.Deleted, name)
 		}
@@ -83,7 +83,7 @@ func GetCalendar(r *http.Request, s *report.State) (any, error) {
 	if job.Row == nil {
 		return nil, fmt.Errorf("job %s: %w", job.Key, model.ErrNotFound)
 	}
-	q, zone := r.URL.Query(), cmp.Or(report.ZoneOf(job), time.UTC)
+	q, zone := r.URL.Query(), cmp.Or(s.ZoneOf(job), time.UTC)
 	if q.Get("tz") != "" {
 		if zone, err = decode.AskerZone(q.Get("tz")); err != nil {
 			return nil, err

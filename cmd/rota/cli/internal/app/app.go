@@ -44,6 +44,7 @@ type App struct {
 	tz         string
 	chosenZone *time.Location
 	onZone     []func()
+	beforeRun  map[*cobra.Command]func(client *api.Client, args []string) error
 }
 
 // Machine finds the node on this machine. Its functions come from the server's packages, which the command line does

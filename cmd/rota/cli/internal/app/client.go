@@ -58,6 +58,11 @@ func (a *App) WithClient(run func(cmd *cobra.Command, client *api.Client, args [
 		defer client.Close()
 		client.OnNoLeader(a.warnNoLeader(cmd.ErrOrStderr()))
 		client.OnAdvice(a.advise(cmd))
+		if prepare := a.beforeRun[cmd]; prepare != nil {
+			if err := prepare(client, args); err != nil {
+				return a.inContext(err)
+			}
+		}
 		once := func() error {
 			return a.withSuggestion(cmd, client, args, func() error { return run(cmd, client, args) })
 		}
@@ -66,6 +71,14 @@ func (a *App) WithClient(run func(cmd *cobra.Command, client *api.Client, args [
 		}
 		return a.inContext(once())
 	}
+}
+
+// BeforeRun registers a function that WithClient calls once before it runs a command.
+func (a *App) BeforeRun(cmd *cobra.Command, prepare func(client *api.Client, args []string) error) {
+	if a.beforeRun == nil {
+		a.beforeRun = map[*cobra.Command]func(*api.Client, []string) error{}
+	}
+	a.beforeRun[cmd] = prepare
 }
 
 // CompletionClient prepares the namespace and a client as the command itself would, for shell completion, which runs

@@ -93,7 +93,11 @@ func jobEntry(j *api.PlannedJob, zone *time.Location) planEntry {
 func timeLines(change *model.TimeChange, zone *time.Location) []string {
 	own, _ := cron.LoadZone(change.Timezone) // nil if this machine lacks it
 	format := func(t model.Time) string { return cmp.Or(render.Time(t, cmp.Or(zone, own, time.UTC)), "none") }
-	return []string{"last run " + format(change.LastRun), "old next " + format(change.OldNext), "new next " + format(change.NewNext)}
+	lines := []string{"last run " + format(change.LastRun), "old next " + format(change.OldNext)}
+	if change.Missed != 0 {
+		lines = append(lines, "missed "+format(change.Missed)+` (it has passed; "rota heal" runs it)`)
+	}
+	return append(lines, "new next "+format(change.NewNext))
 }
 
 // dropUnchanged removes the objects that stay as they are, and the next times of jobs whose schedules do.

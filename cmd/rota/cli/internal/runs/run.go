@@ -97,6 +97,9 @@ func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *ap
 		return app.Usagef(cmd, "--in %s: must be a positive duration", t.in)
 	}
 	request.Time, request.At = t.runTime, t.at
+	if wall, isLocal := input.WallTime(t.runTime, now, input.Past); isLocal && given("tz") {
+		request.Time = input.LocalTime(wall, now.Location()).Format(time.RFC3339Nano)
+	}
 	if wall, isLocal := input.WallTime(t.at, now, input.Future); isLocal {
 		request.At = input.LocalTime(wall, now.Location()).Format(time.RFC3339Nano)
 	} else if given("in") {

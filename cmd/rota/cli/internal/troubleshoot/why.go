@@ -3,6 +3,7 @@ package troubleshoot
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -20,14 +21,18 @@ func whyCommand(a *app.App) *cobra.Command {
 The explanation has at most ten lines: what happened, the causes, and what to do next.
 Without --at, it covers the job's latest scheduled time or run.
 
---at accepts "02:30", "2026-03-01 02:30" or RFC 3339. A time without an offset is in the time
-zone of the job's schedule, or in the zone of --tz if the schedule has none.`,
+--at accepts "02:30", "2026-03-01 02:30" or RFC 3339. A time without an offset is in the zone of
+--tz if that flag is given, and otherwise in the job's time zone. If the job has none, a date is
+in UTC, and a time of day is in the zone in which times are shown.`,
 		Example: "  rota why backup\n  rota why backup --at 02:30",
 		Args:    cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			when, err := input.Time(cmp.Or(at, "now"), a.Now(), input.Past)
 			if err != nil {
 				return app.Usagef(cmd, "--at: %w", err)
+			}
+			if _, isLocal := input.WallTime(at, a.Now(), input.Past); isLocal && cmd.Flags().Changed("tz") {
+				at = when.Format(time.RFC3339Nano)
 			}
 			why, err := askWhy(cmd.Context(), a, client, args[0], at, when.In(a.Now().Location()).Format("-07:00"))
 			if err != nil {

@@ -3,6 +3,7 @@ variable "prefix" { default = "day" }
 job "graph" {
   timeout = "2h"
   after   = ["load", "import"]
+  after_when = "all"
 
   param "day" {
     type        = string
