@@ -30,9 +30,10 @@ const (
 type kind uint16
 
 const (
-	classBits       = 12
-	manyFlag   kind = 1 << classBits
-	healedFlag kind = 2 << classBits
+	classBits            = 12
+	manyFlag        kind = 1 << classBits
+	healedFlag      kind = 2 << classBits
+	followerRunFlag kind = 4 << classBits
 )
 
 // The positions in these lists are stored, so new values go at the end.
@@ -127,6 +128,9 @@ func (e *Entry) Class() model.Class { return e.kind.class() }
 // IsPlain reports whether the entry is a run, or an outcome of a single time that was not healed.
 func (e *Entry) IsPlain() bool { return e.typ == runRecord || e.kind&(manyFlag|healedFlag) == 0 }
 
+// HasFollowerRun reports whether the entry is the outcome of an upstream run's time, and has a run.
+func (e *Entry) HasFollowerRun() bool { return e.typ == fireRecord && e.kind&followerRunFlag != 0 }
+
 // Took returns the duration of the run, as defined by [model.Run.Took].
 func (e *Entry) Took() (took model.Duration, ok bool) {
 	r := model.Run{StartedAt: e.Times[catalog.Started], EndedAt: e.Times[catalog.Ended], RetryWait: e.retryWait}
@@ -212,6 +216,9 @@ func entryOf(r *fsm.Record) Entry {
 		}
 		if r.Fire.Healed > 0 {
 			e.kind |= healedFlag
+		}
+		if r.Fire.Upstream != nil && r.Fire.RunID != "" {
+			e.kind |= followerRunFlag
 		}
 	default:
 		e.Times = [...]model.Time{r.Audit.At, 0, r.Audit.At}

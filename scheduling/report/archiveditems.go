@@ -33,7 +33,7 @@ func (s *State) forDrawing(jobs model.Selector, r model.Range) *State {
 func (s *State) scanItems(jobs model.Selector, r model.Range, yield func(*archive.Entry) bool) {
 	more := true
 	visit := func(e *archive.Entry) bool {
-		more = more && yield(e)
+		more = more && (e.HasFollowerRun() || yield(e)) // a follower's run is an item itself
 		return more
 	}
 	if keys := s.archivedJobs(jobs, r.From, firesLeftUntil); len(keys) > 0 {

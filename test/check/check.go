@@ -68,6 +68,8 @@ func (c *checker) index() {
 			c.wanted[fireKey{d.Job, at}] = d.Version
 		}
 	}
+	// The times of followers belong to no schedule.
+	c.Fires = slices.DeleteFunc(slices.Clone(c.Fires), func(f model.Fire) bool { return f.Upstream != nil })
 	own := map[fireKey]bool{}
 	for _, f := range c.Fires {
 		if f.Until == 0 {

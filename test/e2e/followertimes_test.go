@@ -158,3 +158,36 @@ func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
 	f.run("", "run report --wait --time 2026-02-10", 0)
 	f.run("", "logs print", 0, "time=2026-02-09T15:00:00Z")
 }
+
+func TestWhyKnowsWhatStartsAFollower(t *testing.T) {
+	t.Parallel()
+	f := followerCLI{t, cluster.Start(t, cluster.Options{Nodes: 1})}
+	awaitFormat(t, f.c.Nodes[0])
+	f.run(`
+job "load" {
+  task "t" { driver = "noop" }
+  notify "job" {
+    on     = ["success"]
+    job    = "bill"
+    params = { customer = "acme" }
+  }
+}
+job "bill" {
+  param "customer" { default = "all" }
+  task "t" { command = "false" }
+}
+job "report" {
+  after      = ["load"]
+  after_when = "any"
+  schedule { cron = "@yearly" }
+  task "t" { driver = "noop" }
+}
+`, "apply -", 0)
+	if out := f.run("", "why report", 0, "schedule does not wait for load"); strings.Contains(out, "is waiting") {
+		t.Errorf("the scheduled job is said to wait:\n%s", out)
+	}
+	f.run("", "run load --wait", 0)
+	f.await("fires bill", "failed")
+	f.run("", "why bill", 0, "rota retry")
+	f.run("", "heal bill --undone --since 1h --yes", 0, "Queued 0 times", "rota retry")
+}

@@ -236,6 +236,9 @@ func TestReleasedFiles(t *testing.T) {
 			t.Fatalf("the released program and %s: %v", filepath.Base(file), err)
 		}
 		after, err := exec.Command(cluster.Binary(t), "validate", "-o", "json", file).Output()
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && strings.Contains(string(exit.Stderr)+string(after), "Missing after_when") {
+			continue // the upgrade guide asks for that attribute
+		}
 		if err == nil {
 			err = kept(question{}, decoded(before), decoded(after))
 		}

@@ -344,7 +344,7 @@ func TestAfter(t *testing.T) {
 			return Outcome{After: 10 * time.Millisecond}
 		}})
 		c.Apply(manualJob("a", func(*model.Task) {}), manualJob("b", func(*model.Task) {}),
-			model.JobSpec{Name: "both", After: []string{"a", "b"}, Tasks: []model.Task{work("t")}})
+			model.JobSpec{Name: "both", After: []string{"a", "b"}, AfterWhen: model.AfterAll, Tasks: []model.Task{work("t")}})
 		runs := func() int {
 			n := 0
 			for range c.freshest().Read().Runs(model.JobKey{Namespace: model.DefaultNamespace, Name: "both"}) {

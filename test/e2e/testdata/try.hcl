@@ -10,6 +10,7 @@ pool "declared" { limit = 1 }
 job "release" {
   paused        = true
   after         = ["absent"]
+  after_when    = "any"
   region        = "mars"
   region_policy = "require"
   workspace     = true
