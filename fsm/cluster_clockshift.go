@@ -104,6 +104,10 @@ func shiftJobs(c *change, by model.Duration) {
 	for old := range scan[model.Backfill](&c.View, tableBackfills, indexID, nil) {
 		b := *old
 		shift(by, &b.RequestedAt, &b.EndedAt)
+		if b.Prior != nil {
+			b.Prior = new(*b.Prior)
+			shift(by, &b.Prior.EndedAt)
+		}
 		c.put(tableBackfills, &b)
 	}
 	shiftFollows(c, by)

@@ -275,6 +275,12 @@ func (m *mixer) checkAccepted(step string, was, now *model.Run) {
 	}
 }
 
+// hasSuccessSince reports whether a run for a time or a later one has succeeded. If that run has skipped the task that
+// failed earlier, the earlier time recovers last.
+func (m *mixer) hasSuccessSince(t model.Time) bool {
+	return slices.ContainsFunc(slices.Collect(m.view().Runs(key("j"))), func(r *model.Run) bool { return r.State == model.RunSucceeded && r.WorkTime() >= t })
+}
+
 // checkRecovered verifies that the event recovered follows only a success that is at least as new as the failures.
 func (m *mixer) checkRecovered() {
 	for n := range m.view().Notifications(m.notified) {
@@ -283,7 +289,7 @@ func (m *mixer) checkRecovered() {
 		case run == nil || n.Job != "j":
 		case n.Name == model.EventFailure:
 			m.newestFailure = max(m.newestFailure, min(run.WorkTime(), run.EndedAt))
-		case n.Name == model.EventRecovered && run.WorkTime() < m.newestFailure:
+		case n.Name == model.EventRecovered && run.WorkTime() < m.newestFailure && !m.hasSuccessSince(m.newestFailure):
 			m.t.Errorf("run %s for %s has recovered from a failure for %s", run.ID, run.WorkTime(), m.newestFailure)
 		case n.Name == model.EventRecovered:
 			m.newestFailure = 0

@@ -17,6 +17,7 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // if the work is done, under way or skipped on purpose, or if a restore has made that unknown. row is the ledger row that
 // covers the time, and b is the request for it. Both may be nil.
 func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
+	b = b.Counted()
 	if way := undoneByItself(v, row, b); way != "" && !v.isCovered(row, b) {
 		return way
 	}
@@ -25,7 +26,7 @@ func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
 
 // undoneByItself is like UndoneAs, but ignores that a later run of an incremental job may have covered the time.
 func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
-	result := lastResult(row, b)
+	result := latestRunOf(row, b).Result
 	switch {
 	case v.isUnderWay(row, b) || result == model.RunSucceeded:
 		return ""
@@ -53,13 +54,28 @@ func (v *View) isUnderWay(f *model.Fire, b *model.Backfill) bool {
 	return f != nil && v.RunActive(f.RunID) || b != nil && (b.Queued || v.RunActive(b.RunID))
 }
 
-// lastResult returns how the latest run for a time has ended, given its row and its request. Both may be nil.
-func lastResult(f *model.Fire, b *model.Backfill) model.RunState {
+// latestRunOf returns the run for a time that has ended last, given its row and its request. Both may be nil.
+func latestRunOf(f *model.Fire, b *model.Backfill) model.RunForTime {
 	switch {
 	case b != nil && b.Result != "" && (f == nil || b.EndedAt == 0 || b.EndedAt >= f.EndedAt):
-		return b.Result
+		return b.Run()
 	case f != nil:
-		return f.Result
+		return model.RunForTime{RunID: f.RunID, Result: f.Result, EndedAt: f.EndedAt, NoWork: f.NoWork}
 	}
-	return ""
+	return model.RunForTime{}
+}
+
+// LatestRun returns the run that decides whether a time is done: the latest ended one that counts for it. row and b are as
+// for [UndoneAs].
+func LatestRun(row *model.Fire, b *model.Backfill) model.RunForTime {
+	return latestRunOf(row, b.Counted())
+}
+
+// HasFailed reports whether a time is undone because its latest run has failed. With withSide, it also reports whether the
+// latest run is a side run that has failed.
+func HasFailed(v *View, row *model.Fire, b *model.Backfill, withSide bool) bool {
+	if withSide && b != nil && b.Uncounted && b.Result == model.RunFailed && !v.isUnderWay(row, b) {
+		return true
+	}
+	return UndoneAs(v, row, b) == model.UndoneFailed
 }

@@ -169,7 +169,7 @@ func TestARunForAnOldTimeNeedsItsLastSuccessOrAgain(t *testing.T) {
 			t.Error("a queued time gets an empty value")
 		}
 		l.now += minute
-		l.backfill(QueueBackfills{Trigger: model.TriggerBackfill, Again: true}, old)
+		l.backfill(QueueBackfills{Trigger: model.TriggerBackfill, Again: true, Anew: true}, old)
 		l.took(l.endOldest(model.AttemptFailed).UnknownSuccessError())
 	}
 }

@@ -249,6 +249,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	if at > d.Instant.Add(model.LateAfter) && c.supports(model.FeatureCauses) {
 		run.Cause = c.causeOfMisfire(d.Instant, at)
 	}
+	c.waitForMakeUp(run)
 	run.Condition = condition(c, run)
 	countQueuedFire(c, run, at)
 	f.RunID = run.ID
@@ -355,11 +356,12 @@ func keepResult(c *change, r *model.Run) {
 	if !result.Ended() {
 		result = ""
 	}
-	if !r.HasOwnFire() {
+	if !r.HasOwnFire() || r.Healing {
 		keepBackfillResult(c, r, result)
-	} else if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {
+	}
+	if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {
 		f := *old
-		f.EndedAt, f.Result, f.Failure = r.EndedAt, result, r.Failure
+		f.EndedAt, f.Result, f.Failure, f.NoWork = r.EndedAt, result, r.Failure, c.didNoWork(r)
 		// A retry keeps the original start time, so that the fire does not appear to have started late.
 		if r.RetryOf == "" || f.StartedAt == 0 {
 			f.StartedAt = r.StartedAt

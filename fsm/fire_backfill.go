@@ -25,6 +25,9 @@ type QueueBackfills struct {
 	Given *model.BackfillParams `codec:"g,omitempty"`
 	// Undone limits Again to the times for which [UndoneAs] returns a way. It requires FeatureHealUndone.
 	Undone bool `codec:"u,omitempty"`
+	// Anew gives each time a new run, even if that repeats work. Otherwise the times of Failed and Undone are made up as
+	// [PlanMakeUp] says, unless the request gives parameters. It also sets [model.Run.Again].
+	Anew bool `codec:"an,omitempty"`
 }
 
 // BackfillJob is the times of one job.
@@ -44,6 +47,9 @@ type BackfillTime struct {
 	// Schedules and ScheduleDigest are as in [model.Backfill].
 	Schedules      model.ScheduleSet `codec:"sc,omitempty"`
 	ScheduleDigest string            `codec:"sd,omitempty"`
+	// Archived is the row that covers Time, if memory does not show that the time is undone, but the archive does. Apply cannot
+	// read the archive. It requires FeatureResumingHeals.
+	Archived *model.Fire `codec:"ar,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
@@ -78,13 +84,6 @@ func (v *View) JobsWithQueuedBackfills() iter.Seq[model.JobKey] {
 			b = First(from[model.Backfill](v, tableBackfills, byPending, next))
 		}
 	}
-}
-
-// LastRunFailed reports whether the latest run for a time of a job has failed, and no other is queued or active. It
-// does not need that run to be kept.
-func (v *View) LastRunFailed(k model.JobKey, t model.Time) bool {
-	f, b := v.Fire(k, t), v.Backfill(k, t)
-	return !v.isUnderWay(f, b) && lastResult(f, b) == model.RunFailed
 }
 
 // BackfillsBlocked explains why the queued times of a job cannot start, and how to continue. It returns "" if none
@@ -168,8 +167,8 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 				queued[i]++
 			}
 		}
-		if stats.Backfills > model.MaxBackfills {
-			return nil, fmt.Errorf("%w: job %s can remember at most %d requested times for as long as it keeps their outcomes", model.ErrConflict, j.Job, model.MaxBackfills)
+		if err := checkRoomForRequests(j.Job, stats.Backfills); err != nil {
+			return nil, err
 		}
 		if queued[i] > 0 {
 			c.putStats(stats)
@@ -214,12 +213,25 @@ func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) erro
 	return nil
 }
 
+// resumes reports whether the command continues the runs that have done a part of their work.
+func (cmd *QueueBackfills) resumes(v *View) bool {
+	return (cmd.Undone || cmd.Failed) && !cmd.Anew && cmd.Given == nil && v.supports(model.FeatureResumingHeals)
+}
+
 // selects reports whether a time passes the command's filter by result, if it has one. row covers the time, and may be nil.
 func (cmd *QueueBackfills) selects(v *View, key model.JobKey, t model.Time, row *model.Fire) bool {
-	if cmd.Undone {
-		return UndoneAs(v, row, v.Backfill(key, t)) != ""
+	b := v.Backfill(key, t)
+	switch {
+	case cmd.resumes(v) && PlanMakeUp(v, row, b, cmd.At).Unsafe != "":
+		return false
+	case cmd.Undone:
+		return UndoneAs(v, row, b) != ""
+	case !cmd.Failed || !v.supports(model.FeatureFailedBackfills):
+		return true
+	case row != nil && row.ScheduledAt != t:
+		row = nil // the time was skipped
 	}
-	return !cmd.Failed || !v.supports(model.FeatureFailedBackfills) || v.LastRunFailed(key, t)
+	return HasFailed(v, row, b, cmd.Given != nil)
 }
 
 // queueBackfill queues a time unless it has had its run, and reports whether it did.
@@ -240,6 +252,17 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	if f == nil {
 		f = c.Fire(key, t.Row)
 	}
+	archived := (f == nil || f.MayHaveRun()) && t.Archived != nil && c.supports(model.FeatureResumingHeals)
+	if archived {
+		f = t.Archived
+	}
+	if f != nil {
+		b.Upstream = f.Upstream
+	}
+	if given := cmd.Given; given != nil {
+		b.Given = new(*given)
+		b.Given.Side = c.isSideRequest(c.currentSpec(key), given.Params, t.Schedules)
+	}
 	switch {
 	case f.HadParams() && cmd.Given == nil: // a new run would get other params
 		return false
@@ -254,16 +277,20 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	switch old := c.Backfill(key, t.Time); {
 	case old == nil:
 		stats.Backfills++
-	case !cmd.Again || old.Queued || old.RequestedAt >= cmd.At || c.RunActive(old.RunID):
+		if archived && f.Result != "" { // the request takes the place of the row
+			b.RunID, b.Result, b.EndedAt, b.NoWork = f.RunID, f.Result, f.EndedAt, f.NoWork || isIndivisible(c.Version(key, f.Version))
+		}
+	case !cmd.Again && (b.IsSide() || old.Counted().Run().RunID != "" || !old.Uncounted) || old.Queued || old.RequestedAt >= cmd.At || c.RunActive(old.RunID):
 		return false
 	default:
 		b.RunID, b.Result, b.Healed, b.HadParams = old.RunID, old.Result, old.Healed, old.HadParams
+		b.Uncounted, b.NoWork, b.Prior = old.Uncounted, old.NoWork, old.Prior
 		if c.supports(model.FeatureHealUndone) {
 			b.EndedAt = old.EndedAt
 		}
 	}
-	b.Again = cmd.Again && !cmd.Undone && !cmd.Failed && c.supports(model.FeatureWholeLoads)
-	b.UnlessDone = (cmd.Undone || cmd.Failed) && c.supports(model.FeatureHealUndone)
+	b.UnlessDone = (cmd.Undone || cmd.Failed) && !b.IsSide() && c.supports(model.FeatureHealUndone)
+	b.Resumes, b.Again = cmd.resumes(&c.View), cmd.Anew && c.supports(model.FeatureWholeLoads)
 	c.put(tableBackfills, b)
 	return true
 }
@@ -283,78 +310,38 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
 		}
-		origin := c.withFollowerTime(key, model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved})
-		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
-		c.setStarter(run, b.By)
-		run.Again = b.Again
-		useScheduleParams(run, version.Spec(), b.Schedules)
-		if b.Given != nil {
-			params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
-			giveParams(run, version.Spec(), params, nil)
-			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
-			run.Side = c.isSideRequest(version.Spec(), b.Given.Params, b.Schedules)
+		if id := c.runToResume(b); id == "" {
+			startRunForRequest(c, b, version, at)
+		} else if c.yieldJob(backlogStart, key) || !resumeForRequest(c, b, id, at) {
+			return
 		}
-		run.Overlap, run.Opened = model.OverlapAllow, !exclusive
-		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
-			run.Overlap = model.OverlapQueue
-			for r := range c.rivalsOf(run) {
-				run.Condition = append(run.Condition, r.ID)
-			}
-			c.chargeReads(len(run.Condition))
-		}
-		linkBackfill(c, b, run.ID)
-		createRun(c, run, version.Spec(), model.AttemptRef{})
 	}
 }
 
-// linkBackfill notes a run in its request, and in the row of the ledger that it heals.
-func linkBackfill(c *change, old *model.Backfill, run string) {
-	if row := c.Fire(old.JobKey(), old.Row); row != nil {
-		f := *row
-		f.HealedBy, f.HealResult = run, ""
-		c.putFire(&f)
+// startRunForRequest creates a new run for a queued time.
+func startRunForRequest(c *change, b *model.Backfill, version *model.JobVersion, at model.Time) {
+	key, exclusive := b.JobKey(), version.Spec().Exclusive()
+	origin := withFollowerTime(model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}, b.Upstream)
+	run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+	c.setStarter(run, b.By)
+	run.Again = b.Again
+	useScheduleParams(run, version.Spec(), b.Schedules)
+	if b.Given != nil {
+		params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
+		giveParams(run, version.Spec(), params, nil)
+		run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
+		run.Side = c.isSideRequest(version.Spec(), b.Given.Params, b.Schedules)
 	}
-	b := *old
-	b.Queued, b.RunID, b.Result, b.Given = false, run, "", nil
-	if old.Queued {
-		b.HadParams = old.Given != nil
-		if c.supports(model.FeatureHealUndone) {
-			b.EndedAt = 0
+	run.Overlap, run.Opened = model.OverlapAllow, !exclusive
+	if exclusive { // behind all that is active: it is neither skipped, nor does it end another
+		run.Overlap = model.OverlapQueue
+		for r := range c.rivalsOf(run) {
+			run.Condition = append(run.Condition, r.ID)
 		}
+		c.chargeReads(len(run.Condition))
 	}
-	c.put(tableBackfills, &b)
-}
-
-// keepBackfillResult notes how a run for a past time has ended; "" if it goes on again.
-func keepBackfillResult(c *change, r *model.Run, result model.RunState) {
-	old := c.Backfill(r.JobKey(), r.FireTime())
-	if old == nil || old.RunID != r.ID {
-		return
-	}
-	b := *old
-	b.Result, b.EndedAt = result, r.EndedAt
-	if result == model.RunSucceeded && b.Row != 0 && !b.Healed {
-		b.Healed = true
-		countHealed(c, &b)
-	}
-	c.put(tableBackfills, &b)
-	if row := c.Fire(r.JobKey(), b.Row); row != nil && row.HealedBy == r.ID {
-		f := *row
-		f.HealResult = result
-		c.putFire(&f)
-	}
-}
-
-// countHealed counts a skipped time as made up for: in its row, or in the sums if that was dropped meanwhile.
-func countHealed(c *change, b *model.Backfill) {
-	if row := c.Fire(b.JobKey(), b.Row); row != nil && row.Healable() {
-		f := *row
-		f.Healed++
-		c.putFire(&f)
-	} else if stats := c.statsFor(b.JobKey()); stats.Sums.Covers(b.Time) {
-		stats.Sums = stats.Sums.With(&model.Fire{ScheduledAt: b.Time, Own: new(0), Healed: 1})
-		c.putStats(stats)
-	}
+	linkBackfill(c, b, run)
+	createRun(c, run, version.Spec(), model.AttemptRef{})
 }
 
 func applyCancelBackfills(c *change, cmd *CancelBackfills) (any, error) {
@@ -378,14 +365,19 @@ func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
 		if c.yieldJob(kind, key) {
 			return false
 		}
-		if old.RunID == "" {
-			c.remove(tableBackfills, old)
-			stats.Backfills--
-			continue
-		}
-		b := *old // it has run before
-		b.Queued, b.Given = false, nil
-		c.put(tableBackfills, &b)
+		unqueueBackfill(c, stats, old)
 	}
 	return true
+}
+
+// unqueueBackfill removes a time from the queue, and updates stats, which the caller must store.
+func unqueueBackfill(c *change, stats *model.JobStats, old *model.Backfill) {
+	if old.RunID == "" {
+		c.remove(tableBackfills, old)
+		stats.Backfills--
+		return
+	}
+	b := *old // it has run before
+	b.Queued, b.Given = false, nil
+	c.put(tableBackfills, &b)
 }

@@ -143,10 +143,9 @@ func newFollowerFire(c *change, run *model.Run, key model.Time) *model.Fire {
 	}
 }
 
-// withFollowerTime completes the origin of a run for a past time, if that is the time of an upstream run.
-func (v *View) withFollowerTime(job model.JobKey, o model.Origin) model.Origin {
-	if f := v.Fire(job, o.For); f != nil && f.Upstream != nil {
-		u := f.Upstream
+// withFollowerTime completes the origin of a run for a past time. u is nil unless that is the time of an upstream run.
+func withFollowerTime(o model.Origin, u *model.FireUpstream) model.Origin {
+	if u != nil {
 		o.FollowedAt, o.UpstreamAt, o.UpstreamRunID, o.UpstreamDay = o.For, o.For, u.RunID, u.Day
 		o.Zone, o.TimeOffset, o.Moved, o.Jitter = u.Zone, u.TimeOffset, u.Moved, 0
 	}

@@ -119,7 +119,7 @@ func TestAFailedTimeOfAFollowerIsMadeUp(t *testing.T) {
 	l.upstreamSucceeds(2) // these times wait for the made-up run
 	l.drain(false)
 	for _, at := range l.times {
-		if v := l.view(); lastResult(v.Fire(key("b"), at), v.Backfill(key("b"), at)) != model.RunSucceeded {
+		if v := l.view(); LatestRun(v.Fire(key("b"), at), v.Backfill(key("b"), at)).Result != model.RunSucceeded {
 			t.Errorf("the time %s is not done", at)
 		}
 	}

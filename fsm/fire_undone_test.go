@@ -114,7 +114,7 @@ func TestACancelledQueueKeepsWhatIsKnownOfATime(t *testing.T) {
 	l.pause("a", true)
 	l.healUndone("a", run.ScheduledAt)
 	l.must(model.OpCancelBackfills, CancelBackfills{At: l.now, Job: key("a")})
-	l.wantUndone(run, model.UndoneCancelled)
+	l.wantUndone(run, model.UndoneFailed)
 	l.took(l.retry(run.ID, 1))
 	l.endOldest(model.AttemptSucceeded)
 	l.wantUndone(run, "")

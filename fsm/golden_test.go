@@ -248,7 +248,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
 	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
 	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},
-	reflect.TypeFor[model.Fire]():          {"Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
+	reflect.TypeFor[model.Fire]():          {"NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
@@ -260,7 +260,10 @@ var youngerFields = map[reflect.Type][]string{
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
 		"SucceededFor", "SucceededBefore", "UncountedSince", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
 	},
-	reflect.TypeFor[model.Trouble]():      {"Tasks", "SideParams"},
+	reflect.TypeFor[model.Trouble](): {"Tasks", "SideParams"},
+
+	reflect.TypeFor[model.BackfillParams](): {"Side"},
+
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive", "ValueKeys"},
@@ -273,7 +276,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"InheritsZone", "Passed", "Source", "Shadow", "Basis", "KeepPause", "MustBeNew", "Local"},
 	reflect.TypeFor[model.JobSource]():    {"Commit"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files", "OverlapBy"},
-	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
+	reflect.TypeFor[StartRun]():           {"For", "Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins", "Params"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem", "Group", "Closed", "UndoneFrom"},
@@ -302,9 +305,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Defaults]():          {"StopAfter", "History"},
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
-	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},
-	reflect.TypeFor[model.Backfill]():        {"UnlessDone", "Again", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
-	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given", "Undone"},
+	reflect.TypeFor[BackfillTime]():          {"Archived", "Jitter", "Moved", "Schedules", "ScheduleDigest"},
+	reflect.TypeFor[model.Backfill]():        {"Resumes", "Uncounted", "NoWork", "Prior", "Upstream", "UnlessDone", "Again", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
+	reflect.TypeFor[QueueBackfills]():        {"Anew", "Failed", "Given", "Undone"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets", "Inputs"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout", "TokenRate"},

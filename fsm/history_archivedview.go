@@ -11,25 +11,38 @@ import (
 //
 // A run is left out if the view or an earlier record has one with the same ID, and likewise an outcome.
 func WithRecords(v *View, records []Record) *View {
+	return fork(v, func(c *change) {
+		for i := range records {
+			switch r := &records[i]; {
+			case r.Run != nil && c.Run(r.Run.ID) == nil:
+				putRecordedRun(c, r)
+			case r.Fire != nil:
+				putRecordedFire(c, r.Fire)
+			}
+		}
+	})
+}
+
+// fork returns a copy of a view with the changes that edit makes.
+func fork(v *View, edit func(*change)) *View {
 	whole := v.Whole()
 	db, cataloger := whole.rows.Fork(), catalog.Fork(whole.catalog)
 	c := &change{View: View{rows: whole.rows, index: whole.index, known: whole.known, draft: newDraft(whole.rows)}}
-	for i := range records {
-		switch r := &records[i]; {
-		case r.Run != nil && c.Run(r.Run.ID) == nil:
-			putRecordedRun(c, r)
-		case r.Fire != nil && c.Fire(r.Fire.JobKey(), r.Fire.ScheduledAt) == nil:
-			knowJob(c, r.Fire.JobKey(), r.Fire.Version, r.Fire.Last())
-			c.putFire(r.Fire)
-		}
-	}
+	edit(c)
 	c.draft.Commit(db, cataloger.Update)
 	db.Commit()
-	fork := &View{rows: db.Snapshot(), index: whole.index, known: whole.known, catalog: cataloger.Publish(), sealer: whole.sealer}
+	forked := &View{rows: db.Snapshot(), index: whole.index, known: whole.known, catalog: cataloger.Publish(), sealer: whole.sealer}
 	if v.hidesAdminText {
-		fork = fork.WithoutAdminText()
+		forked = forked.WithoutAdminText()
 	}
-	return fork.Within(v.Scope())
+	return forked.Within(v.Scope())
+}
+
+func putRecordedFire(c *change, f *model.Fire) {
+	if c.Fire(f.JobKey(), f.ScheduledAt) == nil {
+		knowJob(c, f.JobKey(), f.Version, f.Last())
+		c.putFire(f)
+	}
 }
 
 func putRecordedRun(c *change, r *Record) {

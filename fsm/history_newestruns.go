@@ -65,6 +65,9 @@ func (e *exemptions) hasRun(id string) bool {
 	if id == "" {
 		return false
 	}
+	if r := e.view.Run(id); r != nil && e.view.awaitsMakeUp(r) && e.view.historyOf(e.job).Age == 0 && !e.view.Outlived(r.EndedAt, e.now, maxMakeUpAge) {
+		return true
+	}
 	if !e.loaded {
 		e.newest, e.loaded = e.view.newestRuns(e.job), true
 	}

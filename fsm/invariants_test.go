@@ -410,7 +410,7 @@ func (a *audit) job(j *model.Job) {
 		bytes += r.Bytes
 		if r.State.Ended() {
 			ended++
-			if r.Caller != nil { // it is kept for its caller, and then until the next run ends
+			if r.Caller != nil || r.FireTime() != 0 && (needsRetry(r) || r.LateResult != nil) { // it is spared, and then kept until the next run ends
 				needed++
 			}
 		} else {

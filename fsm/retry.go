@@ -78,18 +78,23 @@ func retryRun(c *change, run *model.Run, cmd *RetryRunWithOptions) error {
 	if err != nil {
 		return err
 	}
+	carryOutRetry(c, run, plan, cmd.Number, armed, behind, cmd.At)
+	return nil
+}
+
+// carryOutRetry applies the plan of a run's retry with the given number. armed and behind are from clearWay.
+func carryOutRetry(c *change, run *model.Run, plan *retryPlan, number int, armed []*model.Shard, behind []*model.Run, at model.Time) {
 	voidBeforeRetry(c, run)
 	r := *plan.run
-	r.Retries = cmd.Number
-	reopen(c, &r, plan, cmd.At)
+	r.Retries = number
+	reopen(c, &r, plan, at)
 	spreadRelays(c, &r)
-	announceMarks(c, &r, plan, cmd.At)
+	announceMarks(c, &r, plan, at)
 	if r.TasksDone == r.TasksTotal { // its last tasks were marked, or it was cancelled after they had ended
-		endRun(c, &r, cmd.At)
-		return nil
+		endRun(c, &r, at)
+		return
 	}
-	readmit(c, &r, armed, behind, cmd.At)
-	return nil
+	readmit(c, &r, armed, behind, at)
 }
 
 // readmit puts a retried run ahead of the runs that clearWay has found, and releases its tasks when it may start.
@@ -102,6 +107,7 @@ func readmit(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run,
 		putBehind(c, other, r.ID)
 	}
 	c.putRun(r)
+	letOvertakenTimesWait(c, r)
 	if len(r.WaitsFor) == 0 {
 		admitRun(c, c.Run(r.ID), at)
 	}
@@ -150,8 +156,8 @@ func (v *View) yieldingGate(other, retried *model.Run) *model.Shard {
 	if other.ScheduledAt == 0 || other.Opened || gate == nil || gate.Maybe {
 		return nil
 	}
-	// A called run has the policy queue in place of its job's own.
-	if gate.State == model.ShardPending || gate.State == model.ShardArmed && (retried.OverlapPolicy().Skips || retried.Caller != nil) {
+	// A called run, and a run that a heal has resumed, have the policy queue in place of their job's own.
+	if gate.State == model.ShardPending || gate.State == model.ShardArmed && (retried.OverlapPolicy().Skips || retried.Caller != nil || retried.Healing) {
 		return gate
 	}
 	return nil

@@ -63,10 +63,13 @@ func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 			check(other.ID, other.State, r.EndedAt)
 		}
 	}
+	if r.Side {
+		return id, did
+	}
 	if f := v.Fire(r.JobKey(), r.FireTime()); f != nil {
 		check(f.RunID, f.Result, f.EndedAt)
 	}
-	if b := v.Backfill(r.JobKey(), r.FireTime()); b != nil {
+	if b := v.Backfill(r.JobKey(), r.FireTime()).Counted(); b != nil {
 		check(b.RunID, b.Result, b.EndedAt)
 	}
 	if other, result := v.latestRunFor(r); id == "" && result == model.RunSucceeded { // the clock may have been set back
@@ -115,9 +118,13 @@ func (v *View) latestRunFor(r *model.Run) (id string, result model.RunState) {
 			return f.RunID, f.Result
 		}
 	default:
-		if b := v.Backfill(r.JobKey(), t); b != nil {
-			return b.RunID, b.Result
+		b := v.Backfill(r.JobKey(), t)
+		if !r.Side {
+			b = b.Counted()
+		} else if b != nil && !b.Uncounted { // a side run never takes the place of a run that counts
+			b = nil
 		}
+		return b.Run().RunID, b.Run().Result
 	}
 	return "", ""
 }
@@ -130,10 +137,10 @@ func adoptTime(c *change, r *model.Run) {
 		return
 	}
 	if !r.HasOwnFire() {
-		linkBackfill(c, c.Backfill(r.JobKey(), r.For), r.ID)
+		linkBackfill(c, c.Backfill(r.JobKey(), r.For), r)
 		return
 	}
 	f := *c.Fire(r.JobKey(), r.FireTime())
-	f.RunID, f.EndedAt, f.Result, f.Failure = r.ID, 0, "", nil
+	f.RunID, f.EndedAt, f.Result, f.Failure, f.NoWork = r.ID, 0, "", nil, false
 	c.putFire(&f)
 }

@@ -96,6 +96,11 @@ func (v *View) planRetry(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, 
 	if err := v.checkWaitingQuota(run.Namespace); err != nil && !v.servesActiveCaller(run) {
 		return nil, err
 	}
+	return v.planRetrySteps(run, cmd)
+}
+
+// planRetrySteps is planRetry for a run that mayRetry has accepted. It ignores pauses and quotas.
+func (v *View) planRetrySteps(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
 	old := v.Version(run.JobKey(), run.Version)
 	p := &retryPlan{run: new(*run), old: old, now: old, updates: cmd.Version != 0, from: cmd.From, marks: cmd.MarkDone}
 	if p.hasOptions() {

@@ -31,6 +31,7 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	setFirstLastSuccess(c, run)
 	expectStart(c, run, spec)
 	c.putRun(run)
+	letOvertakenTimesWait(c, run)
 	if len(run.WaitsFor) == 0 {
 		admitRun(c, run, run.CreatedAt)
 	}
@@ -195,6 +196,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		dropItems(c, &r)
 	}
 	keepResult(c, &r)
+	countCalledRun(c, &r)
 	repeat := settleRequest(c, &r, at)
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
 	notifyEnd(c, &r, at)
@@ -281,16 +283,19 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	c.putStats(stats)
 }
 
-// manySpared limits the cost of trimRuns. If a job has at least this many spared runs (defined at trimRuns), its
+// isSpared reports whether an ended run must stay in the history: the task that has called it still needs its result or
+// would resume it in a retry, or a heal would resume it.
+func (v *View) isSpared(r *model.Run) bool { return v.neededByCaller(r) || v.awaitsMakeUp(r) }
+
+// manySpared limits the cost of trimRuns. If a job has at least this many spared runs, its
 // history is scanned only occasionally, instead of after every run.
 const manySpared = 200
 
 // trimRuns deletes a job's oldest ended runs until its history is within the limits. It updates stats, which the caller
 // must store.
 //
-// trimRuns never deletes the run with the ID keep, which is the run that ended last. It also keeps spared runs. A task
-// can start a run of another job and wait for its result. That run is "spared" while the task still needs it, either to
-// read the result or to resume it in a retry. Spared runs do not count against the limit on the number of runs.
+// trimRuns never deletes the run with the ID keep, which is the run that ended last. It also keeps spared runs, which
+// do not count against the limit on the number of runs; see isSpared.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit, spared := c.historyOf(key).KeepRuns(), 0
@@ -310,7 +315,7 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 		if old.ID != keep && c.yieldJob(backlogTrim, key) {
 			return
 		}
-		if c.neededByCaller(old) {
+		if c.isSpared(old) {
 			spared++
 			// Charge the budget only for the first manySpared spared runs. If all were charged, every entry could spend
 			// its whole budget on spared runs, and never reach a run that it can delete.
@@ -329,11 +334,11 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 	}
 }
 
-// maxSpared is the maximum number of spared runs (defined at trimRuns) that a job keeps. It is large enough for every
+// maxSpared is the maximum number of spared runs that a job keeps. It is large enough for every
 // shard of one task to start one run of the job.
 const maxSpared = model.MaxShards
 
-// dropSpared deletes a job's oldest spared runs (defined at trimRuns) while there are too many or the history is too
+// dropSpared deletes a job's oldest spared runs while there are too many or the history is too
 // large. It returns the number that remain. Without it, jobs that start each other's runs could accumulate millions.
 //
 // A succeeded run is never deleted here, because a retry of the task that started it would then repeat its work.
@@ -351,7 +356,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			// could make trimRuns skip its scan.
 			return 0
 		}
-		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {
+		if old.ID != keep && old.State != model.RunSucceeded && c.isSpared(old) {
 			removeFromHistory(c, stats, old, 0)
 			spared--
 		}

@@ -189,7 +189,7 @@ func lastSuccessInLedger(c *change, r *model.Run, found, limit model.Time) model
 			}
 		}
 		for b := range c.Backfills(key, start) {
-			if b.Time > end || !note(b.Time.Add(-b.Jitter), b.Result) {
+			if b.Time > end || !note(b.Time.Add(-b.Jitter), b.Counted().Result) {
 				break
 			}
 		}

@@ -36,10 +36,14 @@ type StartRun struct {
 	Trusted   bool       `codec:"tr,omitempty"`
 	// Moved is the amount by which a calendar has moved Time, if that is one of the job's scheduled times.
 	Moved model.Duration `codec:"md,omitempty"`
-	// Schedules selects the schedules of Version whose parameters the run gets. It is set only together with RetryOf.
+	// Schedules selects the schedules of Version whose parameters the run gets. It is set together with RetryOf, or if
+	// Time is a scheduled time.
 	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 	// Again accepts an empty last success for an old Time.
 	Again bool `codec:"ag,omitempty"`
+	// For is set if Time is the run.time of a past time of the job. The run then counts for it, unless it is a side run. It
+	// requires FeatureDoneRule.
+	For *BackfillTime `codec:"fo,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -102,6 +106,8 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if run.RetryOf != "" {
 		run.Caller = c.Run(run.RetryOf).Caller
 		adoptTime(c, run)
+	} else if run.For != 0 {
+		countForTime(c, run, run.For, cmd.For.Row)
 	}
 	run.Again = cmd.Again && c.supports(model.FeatureWholeLoads)
 	createRun(c, run, spec, last)
@@ -194,6 +200,11 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 		origin := originAtTime(cmd)
 		if v.supports(model.FeatureOriginalTime) {
 			origin.Moved = cmd.Moved
+		}
+		if t := cmd.For; t != nil && v.supports(model.FeatureDoneRule) && !v.startsSideRun(cmd, spec) {
+			row := cmp.Or(v.Fire(cmd.Job, t.Time), &model.Fire{})
+			origin = withFollowerTime(model.Origin{Trigger: origin.Trigger, For: t.Time, Jitter: t.Jitter, Moved: cmd.Moved}, row.Upstream)
+			return origin, checkRoomForRequests(cmd.Job, cmp.Or(v.Stats(cmd.Job), &model.JobStats{}).Backfills+1)
 		}
 		return origin, v.Settings().CheckFeature(model.FeaturePipelines)
 	}

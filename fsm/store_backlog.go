@@ -133,6 +133,9 @@ func continueItem(c *change, item *BacklogItem, at model.Time) error {
 			startIfDue(c, item.Job, "", at)
 			startTriggered(c, job, at)
 		}
+		if c.supports(model.FeatureResumingHeals) {
+			startBackfills(c, item.Job, at)
+		}
 	case backlogUnqueue:
 		unqueueBackfills(c, item.Job, backlogUnqueue)
 	case backlogTrim:

@@ -87,7 +87,12 @@ func (s *restoration) adapt(obj any) {
 		}
 		row.TimesDue, row.DueSince = 0, 0 // runs may have succeeded since
 	case *model.Backfill:
-		if row.Queued { // it may have run since
+		if row.Queued && s.own.supports(model.FeatureResumingHeals) { // a heal asks the archive whether it has run since
+			row.Queued, row.Given, row.Uncounted = false, nil, row.Uncounted || row.IsSide() && row.RunID == ""
+			if row.RunID == "" {
+				row.Result, row.EndedAt, row.NoWork = model.RunCancelled, row.RequestedAt, true
+			}
+		} else if row.Queued { // it may have run since
 			row.Queued, row.Result = false, model.RunCancelled
 			if s.own.supports(model.FeatureHealUndone) {
 				row.EndedAt = 0 // UndoneAs recognizes such a request by this

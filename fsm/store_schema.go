@@ -370,7 +370,7 @@ func runCounts() []*storage.Index {
 			return rowkey.Job(r.JobKey())
 		}),
 		storage.CountOf(backfillCount, func(r *model.Run) []byte {
-			if r.State.Ended() || r.For == 0 {
+			if !r.IsActive() || r.For == 0 && !r.Healing {
 				return nil
 			}
 			return rowkey.Job(r.JobKey())

@@ -1,5 +1,7 @@
 package model
 
+import "cmp"
+
 // Limits of backfills.
 const (
 	// MaxBackfills is the maximum number of backfill times that are stored for a job.
@@ -20,7 +22,8 @@ type Backfill struct {
 	Row Time `codec:"ro,omitempty" json:"-"`
 	// Healed is true if a run has succeeded and was counted for that row.
 	Healed bool `codec:"h,omitempty" json:"-"`
-	// Trigger is the kind of request: heal or backfill.
+	// Trigger is the kind of request: heal or backfill. For a run that was started otherwise and counts for the time, it
+	// is the trigger of that run, such as manual.
 	Trigger string `codec:"tr" json:"trigger"`
 	// Queued is true while the time is waiting for its run. The run is created once fewer than parallel such runs of the
 	// job are active.
@@ -53,6 +56,51 @@ type Backfill struct {
 	UnlessDone bool `codec:"ud,omitempty" json:"-"`
 	// Again is the value of [Run.Again] for the run.
 	Again bool `codec:"ag,omitempty" json:"-"`
+	// Resumes is set if the queued time continues its failed run, provided that a part of that run has succeeded.
+	Resumes bool `codec:"rs,omitempty" json:"-"`
+	// Uncounted is true if the latest run does not decide whether the time is done, because it is a side run or was
+	// cancelled before it started.
+	Uncounted bool `codec:"un,omitempty" json:"uncounted,omitempty"`
+	// NoWork is as in [RunForTime]. Prior is the last run before the latest one that counted for the time.
+	NoWork bool        `codec:"nw,omitempty" json:"-"`
+	Prior  *RunForTime `codec:"pr,omitempty" json:"-"`
+	// Upstream is copied from the time's ledger row, which may leave memory before the run is created.
+	Upstream *FireUpstream `codec:"up,omitempty" json:"-"`
+}
+
+// RunForTime describes a run in the records of its time, which outlive the run.
+type RunForTime struct {
+	RunID   string   `codec:"r"`
+	Result  RunState `codec:"re,omitempty"`
+	EndedAt Time     `codec:"e,omitempty"`
+	// NoWork is set if the run is known to have ended without doing any work.
+	NoWork bool `codec:"nw,omitempty"`
+}
+
+// Run returns the latest run of the request. b may be nil.
+func (b *Backfill) Run() RunForTime {
+	if b == nil {
+		return RunForTime{}
+	}
+	return RunForTime{RunID: b.RunID, Result: b.Result, EndedAt: b.EndedAt, NoWork: b.NoWork}
+}
+
+// IsSide reports whether the time is queued for a side run.
+func (b *Backfill) IsSide() bool { return b.Given != nil && b.Given.Side }
+
+// Counted returns the request without the runs that do not count for its time. b may be nil.
+func (b *Backfill) Counted() *Backfill {
+	if b == nil || !b.Uncounted && !b.IsSide() {
+		return b
+	}
+	counted := *b
+	counted.Queued, counted.Uncounted, counted.Given = b.Queued && !b.IsSide(), false, nil
+	if b.Uncounted {
+		prior := cmp.Or(b.Prior, &RunForTime{})
+		counted.RunID, counted.Result, counted.EndedAt, counted.NoWork = prior.RunID, prior.Result, prior.EndedAt, prior.NoWork
+		counted.HadParams = false
+	}
+	return &counted
 }
 
 // BackfillParams are the parameters that a backfill request gives to each of its runs.
@@ -62,6 +110,8 @@ type BackfillParams struct {
 	Version uint64 `codec:"v"`
 	// Trusted is set if an admin gave them. Values of an operator are valid only for Version.
 	Trusted bool `codec:"t,omitempty"`
+	// Side is set in a stored request if they make its run a side run.
+	Side bool `codec:"s,omitempty"`
 }
 
 // MaxBackfillParamBytes bounds the size of a request's parameters multiplied by the number of its times.

@@ -64,7 +64,7 @@ type Fire struct {
 	Failure *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
 	// Healed is the number of the record's skipped times for which a run has since succeeded.
 	Healed int `codec:"h,omitempty" json:"healed,omitempty"`
-	// HealedBy is the ID of the latest run for one of the record's skipped times.
+	// HealedBy is the ID of the latest run that was to make up one of the record's skipped times, or its failed run.
 	HealedBy string `codec:"hb,omitempty" json:"healed_by,omitempty"`
 	// HealResult is the final state of the run in healed_by.
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
@@ -73,7 +73,9 @@ type Fire struct {
 	// Upstream is set if the time is not a scheduled one, but that of an upstream run which the job follows. The field
 	// schedule then has no meaning.
 	Upstream *FireUpstream `codec:"up,omitempty" json:"upstream,omitempty"`
-	// Archived is true if the outcome was read from the archive. Such a time cannot be healed, but it can be backfilled.
+	// NoWork is true if the fire's run has ended without doing any work: it was idle, or no part of it has succeeded.
+	NoWork bool `codec:"nw,omitempty" json:"no_work,omitempty"`
+	// Archived is true if the outcome was read from the archive.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }
 

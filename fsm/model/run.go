@@ -141,7 +141,7 @@ type Run struct {
 	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 	// For is the past scheduled time that the run does its work for. It is set if a heal, a backfill or a retry with
-	// latest started the run.
+	// latest started the run, or if a person gave it that time.
 	For Time `codec:"fo,omitempty" json:"for,omitzero"`
 	// Jitter is the amount by which the schedule's jitter delayed FireTime. A run that takes over the fire time of
 	// another run must copy it.
@@ -255,6 +255,17 @@ type Run struct {
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
 
+// ShownState returns the state as people see it, which is "skipped" for an idle run.
+func (r *Run) ShownState() string {
+	if r.Idle {
+		return OutcomeSkipped
+	}
+	return string(r.State)
+}
+
+// MakesUp reports whether a person has started or resumed the run for a past time of its job.
+func (r *Run) MakesUp() bool { return r.For != 0 || r.FireTime() != 0 && r.IsRetry() }
+
 // StarterName returns StartedBy without the note that the name is unverified. If the job has started the run by itself,
 // it returns the trigger.
 func (r *Run) StarterName() string {
@@ -357,7 +368,7 @@ func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 // active and is not already being stopped. A run for a past time is not replaceable, because no later run does its
 // work; later runs wait for it instead.
 func (r *Run) Replaceable(gate *Shard) bool {
-	if r.State.Ended() || r.Stopping() || r.For != 0 {
+	if r.State.Ended() || r.Stopping() || r.For != 0 || r.Healing {
 		return false
 	}
 	return r.Opened || gate == nil || gate.State != ShardRetracting

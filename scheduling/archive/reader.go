@@ -28,6 +28,8 @@ type Reader struct {
 	queued map[queueKey][]*fsm.Record
 	// entries caches the results of queuedEntries.
 	entries map[queueKey][]Entry
+	// showsReplaced is set by WithReplaced.
+	showsReplaced bool
 }
 
 type queueKey struct {
@@ -51,6 +53,14 @@ func (a *Archive) Read(v *fsm.View, now model.Time) *Reader {
 		}
 	}
 	return r
+}
+
+// WithReplaced returns a reader that also shows the records of which memory has a version. After a restore, the archive's
+// version may be the later one.
+func (r *Reader) WithReplaced() *Reader {
+	all := *r
+	all.showsReplaced = true
+	return &all
 }
 
 // Loss holds the times up to which a server may lack records of any job. A zero field means that there is no such loss.

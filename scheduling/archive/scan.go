@@ -83,7 +83,7 @@ func (f *filter) allows(e *Entry) bool {
 		return false
 	case e.typ == fireRecord && e.Times[catalog.Scheduled] > f.reader.now: // it is from before cluster time was set back
 		return false
-	case e.order < f.inMemory:
+	case e.order < f.inMemory || f.reader.showsReplaced:
 		return true
 	case e.typ == fireRecord:
 		return v.Fire(e.Job, e.Times[catalog.Scheduled]) == nil

@@ -81,7 +81,7 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	fireTimes := make([]model.Time, len(spec.Schedules))
 	for i := range spec.Schedules {
 		fireTimes[i] = w.Time.Add(model.Duration(cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)))
-		switch b := v.Backfill(job.Key(), fireTimes[i]); {
+		switch b := v.Backfill(job.Key(), fireTimes[i]).Counted(); {
 		case b == nil || !b.Queued:
 		case spec.Exclusive() && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return r.Job == job.Name }):
 			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run or its caller, because the job does not allow overlap: "+
@@ -211,7 +211,7 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 	}
 	fire = cmp.Or(fire, &model.Fire{})
 	name := "the run of job " + job.Name + " for " + w.Time.Seconds()
-	switch result := cmp.Or(cmp.Or(f.view.Backfill(job, t), &model.Backfill{}).Result, fire.Result); {
+	switch result := fsm.LatestRun(fire, f.view.Backfill(job, t)).Result; {
 	case result == model.RunSucceeded && w.Task == "":
 		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
 	case result == model.RunSucceeded:

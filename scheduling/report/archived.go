@@ -35,8 +35,14 @@ func (s *State) withRecords(records []fsm.Record) *State {
 	if len(records) == 0 {
 		return s
 	}
+	return s.withView(fsm.WithRecords(s.View, records))
+}
+
+// withView returns a state with a view that has archived records.
+func (s *State) withView(v *fsm.View) *State {
+	s.archived() // the reader must compare the archive with the original view
 	extended := *s
-	extended.View = fsm.WithRecords(s.View, records)
+	extended.View, extended.withoutRecords = v, cmp.Or(s.withoutRecords, s)
 	return &extended
 }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -25,25 +24,6 @@ type PastTimes struct {
 const maxTimes = 100_000
 
 var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", model.ErrInvalid, maxTimes)
-
-// ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any, it
-// takes the times whose work is owed; see [model.SkipKind].
-func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
-	skipped := func(c model.Class) bool {
-		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
-	}
-	plan, everyRow := pastTimesByJob{}, func(*model.Fire) bool { return true }
-	query := catalog.FireQuery{Jobs: jobs, Range: r, Class: skipped}
-	err := s.eachTimeOfRows(query, everyRow, slices.Contains(reasons, model.ReasonCalendar), plan, func(row *model.Fire, t fsm.BackfillTime) {
-		p := plan.of(row.JobKey())
-		p.Times = append(p.Times, t)
-	})
-	if err != nil {
-		return nil, err
-	}
-	s.noteSums(plan, jobs, r, skipped, "what was skipped then is not healed")
-	return s.finishAll(plan), nil
-}
 
 // pastTimesByJob collects the times of a request for many jobs.
 type pastTimesByJob map[model.JobKey]*PastTimes
@@ -85,22 +65,11 @@ func (s *State) eachTimeOfRows(q catalog.FireQuery, chosen func(*model.Fire) boo
 	return nil
 }
 
-// noteSums adds a note to the jobs for which times of the chosen classes have left the ledger.
-func (s *State) noteSums(plan pastTimesByJob, jobs model.Selector, r model.Range, chosen func(model.Class) bool, consequence string) {
-	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
-		j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
-			if j.Row != nil && chosen(c) {
-				plan.of(j.Key).Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so " + consequence
-			}
-		})
-	}
-}
-
 // finishAll finishes the times of each job, and returns them in the order of the jobs.
-func (s *State) finishAll(plan pastTimesByJob) []*PastTimes {
+func (s *State) finishAll(plan pastTimesByJob, params map[string]string) []*PastTimes {
 	all := slices.SortedFunc(maps.Values(plan), func(a, b *PastTimes) int { return catalog.CompareKeys(a.JobKey, b.JobKey) })
 	for _, p := range all {
-		s.finish(p, nil)
+		s.finish(p, params)
 	}
 	return all
 }
@@ -142,14 +111,6 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	}
 	s.noteMoves(p)
 	s.noteSchedules(p)
-	s.noteRestored(p)
-}
-
-// noteRestored warns if a restore has skipped some of the times.
-func (s *State) noteRestored(p *PastTimes) {
-	if slices.ContainsFunc(p.Times, func(t fsm.BackfillTime) bool { return s.Fire(p.JobKey, t.Row).MayHaveRun() }) {
-		p.Note = strings.TrimSuffix("times that a restore skipped may have run before it: check that before you repeat them; "+p.Note, "; ")
-	}
 }
 
 // noteMoves records how far a calendar has moved each time. The schedule that made the time due decides if it is still
@@ -214,6 +175,9 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 	}
 	s.addFollowerTimes(p, r)
 	s.finish(p, params)
+	if !again {
+		s.leaveOutFullLoads(p, params)
+	}
 	return p, nil
 }
 
@@ -227,42 +191,6 @@ func checkParallel(spec *model.JobSpec, parallel int) error {
 		return fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, spec.Key())
 	}
 	return nil
-}
-
-// ToRepeat returns the times of a job in a range whose latest run has failed. It reads the ledger and the earlier
-// requests, which outlive the runs, and it does not consult the schedules.
-func (s *State) ToRepeat(key model.JobKey, r model.Range, parallel int, params map[string]string) (*PastTimes, error) {
-	if err := s.CheckBackfill(key, params); err != nil {
-		return nil, err
-	}
-	j := s.Catalog().Job(key)
-	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
-		return nil, err
-	}
-	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
-	for b := range s.Backfills(key, r.From) {
-		if !r.Has(b.Time) || !s.LastRunFailed(key, b.Time) {
-			continue
-		}
-		if b.HadParams && len(params) == 0 {
-			return nil, fmt.Errorf(`%w: the failed run for %s was given params, and a new run would get the defaults instead: `+
-				`give them again with --param, or use "rota retry %s"`, model.ErrConflict, b.Time.Seconds(), b.RunID)
-		}
-		p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter, Moved: b.Moved})
-	}
-	failed := func(c model.Class) bool { return c.Result() == model.RunFailed }
-	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: model.Selector{Namespace: key.Namespace, Name: key.Name}, Range: r, Class: failed}) {
-		if s.LastRunFailed(key, f.At) {
-			p.Times = append(p.Times, fsm.BackfillTime{Time: f.At, Jitter: s.jitterOfRow(f.Row())})
-		}
-	}
-	j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
-		if failed(c) {
-			p.Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so earlier failures are not found: use --again with their range"
-		}
-	})
-	s.finish(p, params)
-	return p, nil
 }
 
 // rowsFor returns the ledger row that covers each of the sorted times, or nil. If several rows cover a time, it picks

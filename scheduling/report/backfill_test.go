@@ -22,6 +22,14 @@ func (w *world) queue(trigger string, p *PastTimes) (hours []int) {
 	return hours
 }
 
+func (w *world) toHeal(r model.Range, reasons []string) ([]*PastTimes, error) {
+	plan, err := w.state().ToHeal(MakeUpRequest{Range: r}, reasons)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Jobs, nil
+}
+
 func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.run("a", model.AttemptFailed, 1)
@@ -30,7 +38,7 @@ func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	w.skip("a", model.ReasonRestored, 1)
 	w.now += hour // not decided yet
 	heal := func(from model.Time, reasons ...string) []int {
-		jobs, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight + from*hour, To: w.now + 1}, reasons)
+		jobs, err := w.toHeal(model.Range{From: midnight + from*hour, To: w.now + 1}, reasons)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +59,7 @@ func TestPastTimesOfOverlappingRanges(t *testing.T) {
 	w.skipSinceOne(model.ReasonMissed, 0, 5, 5)
 	w.skipSinceOne(model.ReasonMissed, 1, 4, 2)
 	r := model.Range{From: midnight, To: w.now}
-	healed, err := w.state().ToHeal(model.Selector{}, r, nil)
+	healed, err := w.toHeal(r, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,7 +90,7 @@ func TestBackfillOfForgottenTimes(t *testing.T) {
 			t.Errorf("again %v: %+v, %v", again, p, err)
 		}
 	}
-	if jobs, _ := w.state().ToHeal(model.Selector{}, r, nil); len(jobs) != 1 || !strings.Contains(jobs[0].Note, "only daily sums") {
+	if jobs, _ := w.toHeal(r, nil); len(jobs) != 1 || !strings.Contains(jobs[0].Note, "the history lacks outcomes") {
 		t.Errorf("heal does not say what it cannot know: %+v", jobs)
 	}
 }
@@ -134,7 +142,7 @@ func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
 	w.skip("a", model.ReasonCalendar, 1)
 	r := model.Range{From: midnight + 22*hour, To: w.now + 1}
 	for want, reasons := range map[int][]string{2: nil, 1: {model.ReasonCalendar}, 5: {model.ReasonMissed, model.ReasonCalendar}} {
-		if jobs, err := w.state().ToHeal(model.Selector{}, r, reasons); err != nil || len(jobs) != 1 || len(jobs[0].Times) != want {
+		if jobs, err := w.toHeal(r, reasons); err != nil || len(jobs) != 1 || len(jobs[0].Times) != want {
 			t.Errorf("heal for %v: %+v, %v", reasons, jobs, err)
 		}
 	}
@@ -167,7 +175,7 @@ func TestPastTimesKnowTheirJitter(t *testing.T) {
 	want := model.Duration(cronspec.Offset(spec.Key(), spec.Schedules[0].Jitter))
 	w := newWorld(t, spec)
 	w.skip("a", model.ReasonMissed, 1)
-	healed, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight, To: w.now + 1}, nil)
+	healed, err := w.toHeal(model.Range{From: midnight, To: w.now + 1}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,10 +200,11 @@ func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
 		}}})
 	}
 	failed := func() (p *PastTimes, hours []int) {
-		p, err := w.state().ToRepeat(spec.Key(), model.Range{To: w.now + 1}, 1, nil)
+		plan, err := w.state().ToRepeat(MakeUpRequest{Jobs: selectorOf(spec.Key()), Range: model.Range{To: w.now + 1}}, 1)
 		if err != nil {
 			t.Fatal(err)
 		}
+		p = plan.Jobs[0]
 		for _, at := range p.Times {
 			hours = append(hours, int((at.Time-midnight)/hour))
 		}
@@ -211,7 +220,7 @@ func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
 	same(t, "failed hours", hours, []int{-2, 1})
 	for _, at := range p.Times {
 		why, err := w.state().WhyAt(w.state().Catalog().Job(spec.Key()), at.Time.Seconds(), time.UTC)
-		if text := fmt.Sprint(why); err != nil || !strings.Contains(text, "rota backfill a --failed --from "+at.Time.Seconds()) {
+		if text := fmt.Sprint(why); err != nil || !strings.Contains(text, "rota heal a --undone --from "+at.Time.Seconds()) {
 			t.Errorf("why does not name the command: %s, %v", text, err)
 		}
 	}

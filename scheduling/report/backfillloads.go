@@ -7,9 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 )
 
-// LeaveOutFullLoads removes the times for which a new run of an incremental job would load all data again. params are
+// leaveOutFullLoads removes the times for which a new run of an incremental job would load all data again. params are
 // those of the request.
-func (s *State) LeaveOutFullLoads(p *PastTimes, params map[string]string) {
+func (s *State) leaveOutFullLoads(p *PastTimes, params map[string]string) {
 	before := len(p.Times)
 	p.Times = slices.DeleteFunc(p.Times, func(t fsm.BackfillTime) bool { return s.LacksLastSuccess(p.JobKey, t, params) })
 	if len(p.Times) == before {
@@ -21,4 +21,18 @@ func (s *State) LeaveOutFullLoads(p *PastTimes, params map[string]string) {
 	}
 	p.Note = strings.TrimSuffix("times whose last success is not known are left out, because they would load all data again: "+
 		"if that is intended, add --again; "+p.Note, "; ")
+}
+
+// whyFullLoad explains why a new run for a time of an incremental job would load all data again, or returns "".
+func (p *makeUpPlanner) whyFullLoad(t undoneTime) string {
+	if current := p.LatestVersion(t.job); current != nil && current.Spec().HasScheduleParams() {
+		if p.schedules[t.job] == nil {
+			p.schedules[t.job] = newPastSchedules(current)
+		}
+		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.versionOfRow(t.job, t.Row))
+	}
+	if p.LacksLastSuccess(t.job, t.BackfillTime, p.Params) {
+		return "the last success before that time is no longer known, so a run would load all data again"
+	}
+	return ""
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -21,45 +20,159 @@ type undoneTime struct {
 	way     string
 	row     *model.Fire
 	request *model.Backfill
+	// resumes is the run that a make-up would continue. leftOut and fix are as in [api.UndoneTime].
+	resumes, leftOut, fix string
 }
 
-// ToMakeUp returns, by job, the times of a range that have failed, were cancelled or were missed, and describes the first
-// [api.MaxUndoneTimes] of them. If node is not empty, it takes only the times that this node is involved in.
-func (s *State) ToMakeUp(jobs model.Selector, r model.Range, node string) ([]*PastTimes, []api.UndoneTime, error) {
-	plan, found := pastTimesByJob{}, map[model.JobKey]map[model.Time]undoneTime{}
-	err := s.eachUndoneTime(jobs, r, model.Class.IsMishap, plan, func(t undoneTime) {
-		queued := t.way == model.UndoneQueued // Apply leaves it out, and the caller can wait for it
-		if node != "" && !queued && !s.involvesNode(t, node) {
-			return
-		}
-		p := plan.of(t.job)
-		if why := s.reasonToLeaveOut(t); why != "" && !queued {
-			p.LeftOut, p.Note = p.LeftOut+1, why
-			return
-		}
-		p.Times = append(p.Times, t.BackfillTime)
-		if found[t.job] == nil {
-			found[t.job] = map[model.Time]undoneTime{}
-		}
-		found[t.job][t.Time] = t
+func timeOfRequest(b *model.Backfill) fsm.BackfillTime {
+	return fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter, Moved: b.Moved}
+}
+
+// MakeUpRequest selects the times that a heal, or a backfill of failed times, makes up.
+type MakeUpRequest struct {
+	Jobs model.Selector
+	model.Range
+	// Node, if set, selects only the undone times that this node is involved in.
+	Node string
+	// Again takes the times that would be left out because making them up may repeat work.
+	Again bool
+	// Params are given to the runs.
+	Params map[string]string
+}
+
+// MakeUps is the plan of a [MakeUpRequest].
+type MakeUps struct {
+	Jobs []*PastTimes
+	// Listed describes the first [api.MaxUndoneTimes] times, beginning with those that are left out.
+	Listed []api.UndoneTime
+	// Undecided counts the times that are left out until a person decides about them.
+	Undecided int
+}
+
+// makeUpPlanner collects the times of a request.
+type makeUpPlanner struct {
+	*pastState
+	MakeUpRequest
+	query          catalog.FireQuery
+	plan           pastTimesByJob
+	schedules      map[model.JobKey]*pastSchedules
+	taken, leftOut []undoneTime
+}
+
+func (s *State) planner(req MakeUpRequest, class func(model.Class) bool) *makeUpPlanner {
+	q := catalog.FireQuery{Jobs: req.Jobs, Range: req.Range, Class: class}
+	return &makeUpPlanner{
+		pastState: s.withPastTimes(q, maxTimes), MakeUpRequest: req, query: q, plan: pastTimesByJob{},
+		schedules: map[model.JobKey]*pastSchedules{},
+	}
+}
+
+// ToHeal returns the past times that were skipped for one of the reasons. Without any, it takes the times whose work is
+// owed; see [model.SkipKind].
+func (s *State) ToHeal(req MakeUpRequest, reasons []string) (*MakeUps, error) {
+	p := s.planner(req, func(c model.Class) bool {
+		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
 	})
+	everyRow := func(*model.Fire) bool { return true }
+	err := p.eachTimeOfRows(p.query, everyRow, slices.Contains(reasons, model.ReasonCalendar), p.plan, func(row *model.Fire, t fsm.BackfillTime) {
+		skipped := undoneTime{BackfillTime: t, job: row.JobKey(), way: model.OutcomeSkipped, row: row, request: p.Backfill(row.JobKey(), t.Time)}
+		switch {
+		case p.isArchived(skipped.request):
+			p.plan.of(skipped.job).LeftOut++
+		case skipped.request.Counted().Run().RunID != "" || skipped.request != nil && skipped.request.Queued:
+			skipped.way = model.UndoneQueued
+			fallthrough
+		default:
+			p.add(skipped)
+		}
+	})
+	p.taken = nil // a heal of skipped times lists only those that it leaves out
+	return p.result(err)
+}
+
+// ToMakeUp returns the times that have failed, were cancelled or were missed.
+func (s *State) ToMakeUp(req MakeUpRequest) (*MakeUps, error) {
+	p := s.planner(req, model.Class.IsMishap)
+	return p.result(p.eachUndoneTime(p.query, p.plan, func(t undoneTime) {
+		if req.Node == "" || t.way == model.UndoneQueued || p.involvesNode(t, req.Node) {
+			p.add(t)
+		}
+	}))
+}
+
+// ToRepeat returns the times of one job whose latest run has failed. It does not consult the schedules.
+func (s *State) ToRepeat(req MakeUpRequest, parallel int) (*MakeUps, error) {
+	key := model.JobKey{Namespace: req.Jobs.Namespace, Name: req.Jobs.Name}
+	if err := s.CheckBackfill(key, req.Params); err != nil {
+		return nil, err
+	}
+	if err := checkParallel(s.LatestVersion(key).Spec(), parallel); err != nil {
+		return nil, err
+	}
+	p := s.planner(req, func(c model.Class) bool { return c.Result() == model.RunFailed })
+	p.plan.of(key)
+	for b := range p.Backfills(key, req.From) {
+		row := undone.RowOf(p.View, b)
+		t := undoneTime{BackfillTime: timeOfRequest(b), job: key, way: model.UndoneFailed, row: row, request: b}
+		switch {
+		case !req.Has(b.Time):
+		case (b.UnlessDone || b.HadParams) && (b.Queued || p.RunActive(b.RunID)):
+			t.way = model.UndoneQueued
+			p.add(t)
+		case fsm.HasFailed(p.View, row, b, true):
+			p.add(t)
+		}
+	}
+	everyRow := func(f *model.Fire) bool {
+		return p.Backfill(key, f.ScheduledAt) == nil && fsm.HasFailed(p.View, f, nil, false)
+	}
+	return p.result(p.eachTimeOfRows(p.query, everyRow, false, p.plan, func(row *model.Fire, t fsm.BackfillTime) {
+		p.add(undoneTime{BackfillTime: t, job: key, way: model.UndoneFailed, row: row})
+	}))
+}
+
+// add takes a time into the plan, or leaves it out. Apply leaves out a time that is queued, but the caller can wait for it.
+func (p *makeUpPlanner) add(t undoneTime) {
+	job := p.plan.of(t.job)
+	if t.way != model.UndoneQueued {
+		t.Archived = p.verdictFor(t)
+		t.leftOut, t.fix = p.reasonToLeaveOut(&t)
+	}
+	switch {
+	case t.leftOut != "":
+		job.LeftOut++
+		p.leftOut = append(p.leftOut, t)
+		return
+	case t.way != model.UndoneQueued:
+		p.taken = append(p.taken, t)
+	}
+	job.Times = append(job.Times, t.BackfillTime)
+}
+
+// result finishes the plan, unless the search has returned an error.
+func (p *makeUpPlanner) result(err error) (*MakeUps, error) {
+	if p.truncated {
+		err = errTooMany
+	}
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	s.noteSums(plan, jobs, r, model.Class.IsMishap, "earlier times are not included: see rota fires and rota backfill --again")
-	all, listed := s.finishAll(plan), []api.UndoneTime{}
-	for _, p := range all {
-		for _, t := range p.Times {
-			if u := found[p.JobKey][t.Time]; u.way != model.UndoneQueued && len(listed) < api.MaxUndoneTimes {
-				listed = append(listed, s.describeUndone(u))
-			}
-		}
-		if restored := s.restoredAt(s.Catalog().Job(p.JobKey), model.Range{From: p.First}); restored != 0 && len(p.Times) > 0 {
-			warning := "a backup was restored at " + restored.Seconds() + `, so earlier times may have been made up after that backup: check "rota runs"`
-			p.Note = strings.TrimSuffix(warning+"; "+p.Note, "; ")
+	p.noteMissingRows(p.plan, p.query)
+	m := &MakeUps{Jobs: p.finishAll(p.plan, p.Params), Undecided: len(p.leftOut)}
+	p.taken = slices.DeleteFunc(p.taken, func(t undoneTime) bool {
+		_, stays := slices.BinarySearchFunc(p.plan[t.job].Times, t.Time, func(b fsm.BackfillTime, t model.Time) int { return cmp.Compare(b.Time, t) })
+		return !stays
+	})
+	for _, times := range [][]undoneTime{p.leftOut, p.taken} {
+		slices.SortFunc(times, func(a, b undoneTime) int {
+			return cmp.Or(catalog.CompareKeys(a.job, b.job), cmp.Compare(a.Time, b.Time))
+		})
+		times = slices.CompactFunc(times, func(a, b undoneTime) bool { return a.job == b.job && a.Time == b.Time })
+		for _, t := range times[:min(len(times), api.MaxUndoneTimes-len(m.Listed))] {
+			m.Listed = append(m.Listed, p.describeUndone(t))
 		}
 	}
-	return all, listed, nil
+	return m, nil
 }
 
 // CountUndone counts the times of a range whose latest run has ended in one of the given ways. It returns nil if there
@@ -67,7 +180,9 @@ func (s *State) ToMakeUp(jobs model.Selector, r model.Range, node string) ([]*Pa
 func (s *State) CountUndone(jobs model.Selector, r model.Range, ways ...string) *model.Undone {
 	u := &model.Undone{}
 	hadRun := func(c model.Class) bool { return c.Outcome() == model.OutcomeRan && c.IsMishap() }
-	err := s.eachUndoneTime(jobs, r, hadRun, pastTimesByJob{}, func(t undoneTime) {
+	q := catalog.FireQuery{Jobs: jobs, Range: r, Class: hadRun}
+	past := s.withPastTimes(q, maxTimes)
+	err := past.eachUndoneTime(q, pastTimesByJob{}, func(t undoneTime) {
 		if slices.Contains(ways, t.way) {
 			u.Add(t.way, 1, t.Time, t.Time)
 		}
@@ -75,39 +190,49 @@ func (s *State) CountUndone(jobs model.Selector, r model.Range, ways ...string) 
 	if u.Count() == 0 {
 		return nil
 	}
-	u.Partial = err != nil
+	u.Partial = err != nil || past.truncated
 	return u
 }
 
-// UnscheduledFailures counts the failed runs of a range that have no scheduled time, and that no other run has repeated.
-func (s *State) UnscheduledFailures(jobs model.Selector, r model.Range, node string) (count int) {
-	for entry := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, Range: r, States: []model.RunState{model.RunFailed}, Node: node}) {
-		if run := entry.Row; run.FireTime() == 0 && run.Caller == nil {
-			if successor, _ := s.SuccessorOf(run); successor == "" {
-				count++
-			}
+// UnscheduledFailures counts the failed runs of a request's range that have no time in the ledger, and that no other run
+// has repeated. It counts at most maxTimes archived runs.
+func (s *State) UnscheduledFailures(req MakeUpRequest) (count int) {
+	q := catalog.RunQuery{Jobs: req.Jobs, Range: req.Range, States: []model.RunState{model.RunFailed}, Node: req.Node, Triggers: unscheduled}
+	var runs []*model.Run
+	if keys := s.archivedJobs(req.Jobs, req.From, runsLeftUntil); len(keys) > 0 {
+		runs, _ = s.archived().Runs(keys, &q, 0, maxTimes)
+	}
+	for entry := range s.Catalog().Runs(q) {
+		runs = append(runs, entry.Row)
+	}
+	for _, run := range runs {
+		if run.FireTime() != 0 && !run.Side || run.Caller != nil {
+			continue
+		}
+		if successor, _ := s.SuccessorOf(run); successor == "" {
+			count++
 		}
 	}
 	return count
 }
 
-// eachUndoneTime visits the undone times in the rows of the chosen classes, and those that have no such row. It notes in
+// eachUndoneTime visits the undone times in the rows that match a query, and those that have no such row. It notes in
 // plan the times that it cannot determine.
-func (s *State) eachUndoneTime(jobs model.Selector, r model.Range, class func(model.Class) bool, plan pastTimesByJob, visit func(undoneTime)) error {
+func (s *State) eachUndoneTime(q catalog.FireQuery, plan pastTimesByJob, visit func(undoneTime)) error {
 	check := func(key model.JobKey, t fsm.BackfillTime, row *model.Fire) {
 		request := s.Backfill(key, t.Time)
 		if way := undone.WayOf(s.View, row, request); way != "" {
-			visit(undoneTime{t, key, way, row, request})
+			visit(undoneTime{BackfillTime: t, job: key, way: way, row: row, request: request})
 		}
 	}
 	chosen := func(f *model.Fire) bool {
 		return f.Until == 0 || fsm.UndoneAs(s.View, f, nil) != "" || f.HealedBy != ""
 	}
-	err := s.eachTimeOfRows(catalog.FireQuery{Jobs: jobs, Range: r, Class: class}, chosen, false, plan, func(row *model.Fire, t fsm.BackfillTime) {
+	err := s.eachTimeOfRows(q, chosen, false, plan, func(row *model.Fire, t fsm.BackfillTime) {
 		check(row.JobKey(), t, row)
 	})
-	for b := range s.otherRequests(jobs, r) {
-		check(b.JobKey(), fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter, Moved: b.Moved}, undone.RowOf(s.View, b))
+	for b := range s.otherRequests(q.Jobs, q.Range) {
+		check(b.JobKey(), timeOfRequest(b), undone.RowOf(s.View, b))
 	}
 	return err
 }
@@ -130,38 +255,80 @@ func (s *State) otherRequests(jobs model.Selector, r model.Range) iter.Seq[*mode
 
 // latest returns the ID of the time's latest run, and the cause of its failure or of the skip. Both may be unknown.
 func (t undoneTime) latest(v *fsm.View) (runID string, cause *model.Cause) {
-	switch {
-	case t.way == model.UndoneMissed:
+	switch runID = fsm.LatestRun(t.row, t.request).RunID; {
+	case t.way == model.UndoneMissed || t.way == model.OutcomeSkipped:
 		return "", t.row.Cause
-	case t.request != nil && (t.row == nil || t.request.EndedAt >= t.row.EndedAt):
-		return t.request.RunID, cmp.Or(v.Run(t.request.RunID), &model.Run{}).Failure
+	case t.row != nil && t.row.RunID == runID:
+		return runID, t.row.Failure
+	case runID == "": // only a side run has failed
+		runID = t.request.Run().RunID
 	}
-	return t.row.RunID, t.row.Failure
+	return runID, cmp.Or(v.Run(runID), &model.Run{}).Failure
 }
 
 func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 	runID, cause := t.latest(s.View)
 	return api.UndoneTime{
-		JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.RepeatedWork(s.View, s.Run(runID)),
+		JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.SucceededWork(s.View, s.Run(runID)),
 		MayHaveRun: t.way == model.UndoneFailed && (cause.Is(model.CauseNodeLost) || cause.Is(model.CauseResultLost)),
+		Resumes:    t.resumes != "", LeftOut: t.leftOut, Fix: t.fix,
 	}
 }
 
-// reasonToLeaveOut explains why a new run would be wrong for a time, or returns "".
-func (s *State) reasonToLeaveOut(t undoneTime) string {
-	runID, _ := t.latest(s.View)
-	if t.request != nil && t.request.HadParams {
-		return fmt.Sprintf(`the run for %s was given params: repeat it with "rota retry %s"`, t.Time.Seconds(), t.request.RunID)
+// reasonToLeaveOut explains why a time must not be made up without a person's decision, and returns a command with which
+// the person can continue its run, if there is one. Otherwise it notes in t the run that would be resumed.
+func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
+	runID, _ := t.latest(p.View)
+	if b := t.request; b != nil && b.HadParams && b.RunID == runID && len(p.Params) == 0 {
+		return "its run was given params", "rota retry " + runID
 	}
+	if p.Again {
+		return "", ""
+	}
+	if len(p.Params) > 0 {
+		return p.whyFullLoad(*t), ""
+	}
+	if p.hasUncountedSuccess(runID) {
+		return "a lost node has reported a success that did not count", "rota why " + runID
+	}
+	if why := p.whyUnknown(*t); why != "" {
+		return why, ""
+	}
+	switch m := fsm.PlanMakeUp(p.View, t.row, t.request, p.Now); {
+	case m.RunID != "" && p.isArchived(t.request):
+		return fmt.Sprintf("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
+	case m.Task != "":
+		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), fromTaskCommand(m)
+	case m.Unsafe != "":
+		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), ""
+	case m.RunID == "":
+		return p.whyFullLoad(*t), ""
+	default:
+		t.resumes = m.RunID
+	}
+	return "", ""
+}
+
+// fromTaskCommand returns the command that repeats a run from the task that makes resuming it unsafe.
+func fromTaskCommand(m fsm.MakeUp) string {
+	return "rota retry " + m.RunID + " --update --from-task " + m.Task
+}
+
+func retryLatestCommand(r *model.Run) string { return "rota retry " + r.ID + " --latest" }
+
+func withAgain(healCommand string) string { return healCommand + " --again" }
+
+// hasUncountedSuccess reports whether a shard of a run has failed although its lost node later reported a success.
+func (s *State) hasUncountedSuccess(runID string) bool {
 	if run := s.Run(runID); run == nil || run.LateResult == nil || run.LateResult.Counted {
-		return ""
+		return false
 	}
 	for shard := range s.Shards(runID) {
 		if late := shard.LastAttempt().Late; shard.State == model.ShardFailed && late != nil && late.Outcome == model.AttemptSucceeded {
-			return fmt.Sprintf(`a lost node has reported a success for %s that did not count: see "rota why %s"`, t.Time.Seconds(), runID)
+			return true
 		}
 	}
-	return ""
+	return false
 }
 
 // involvesNode reports whether a time has failed on a node, was running there when it was stopped, was waiting for it,

@@ -15,14 +15,14 @@ import (
 // toMakeUp returns the plan for the undone times, and the times as "job hour state".
 func (w *world) toMakeUp(t *testing.T, node string) (plan []*PastTimes, listed []string) {
 	t.Helper()
-	plan, times, err := w.state().ToMakeUp(model.Selector{}, model.Range{From: midnight, To: w.now + 1}, node)
+	found, err := w.state().ToMakeUp(MakeUpRequest{Range: model.Range{From: midnight, To: w.now + 1}, Node: node})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, u := range times {
+	for _, u := range found.Listed {
 		listed = append(listed, fmt.Sprint(u.Name, " ", int((u.Time-midnight)/hour), " ", u.State))
 	}
-	return plan, listed
+	return found.Jobs, listed
 }
 
 func TestMakingUpTakesOnlyAccidents(t *testing.T) {
@@ -34,7 +34,7 @@ func TestMakingUpTakesOnlyAccidents(t *testing.T) {
 	w.run("a", model.AttemptSucceeded, 1)
 	plan, listed := w.toMakeUp(t, "")
 	same(t, "all", listed, []string{"a 1 failed", "a 2 missed", "a 3 missed", "a 4 missed"})
-	same(t, "the count of alerts and explanations", undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now),
+	same(t, "the count of alerts and explanations", undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now, 0),
 		&model.Undone{Failed: 1, Missed: 3, From: midnight + hour, Until: midnight + 4*hour})
 	why := strings.Join(w.state().WhyJob(w.state().Catalog().Job(fsmtest.Key("a")), time.UTC).Lines, "\n")
 	if !strings.Contains(why, "Not done: 4 scheduled times") || !strings.Contains(why, "rota heal a --undone --from "+(midnight+hour).Seconds()) {
@@ -51,7 +51,7 @@ func TestMakingUpTakesOnlyAccidents(t *testing.T) {
 		return w.Do(model.OpQueueBackfills, cmd)
 	}
 	same(t, "one time of a range", queue(plan[0].Times[2:3]), any([]int{1}))
-	left := undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now)
+	left := undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now, 0)
 	same(t, "the rest of the range, and the time that is being made up", []int{left.Missed, left.Queued}, []int{2, 1})
 	others := []fsm.BackfillTime{{Time: midnight + 5*hour}, {Time: midnight + 6*hour}, {Time: midnight + 7*hour}}
 	same(t, "a stale plan", queue(append(plan[0].Times, others...)), any([]int{3}))
@@ -59,4 +59,55 @@ func TestMakingUpTakesOnlyAccidents(t *testing.T) {
 	plan, listed = w.toMakeUp(t, "")
 	same(t, "while they are queued", listed, nil)
 	same(t, "the period to wait for", []model.Time{plan[0].First, plan[0].Last}, []model.Time{midnight + hour, midnight + 4*hour})
+}
+
+// The archive must not change what a heal offers, whether it has the failed times or the runs that have made them up.
+func TestMakingUpReadsTheArchive(t *testing.T) {
+	undoneHours := func(w *archivingWorld) (hours []int) {
+		plan, err := w.state().ToMakeUp(MakeUpRequest{Range: model.Range{From: midnight, To: w.now + 1}})
+		if err != nil || plan.Undecided > 0 {
+			t.Fatalf("the plan is %+v, %v", plan, err)
+		}
+		for _, u := range plan.Listed {
+			hours = append(hours, int((u.Time-midnight)/hour))
+		}
+		return hours
+	}
+	w := newArchivingWorld(t, model.History{Runs: 1})
+	w.run("a", model.AttemptFailed, 1)
+	w.skip("a", model.ReasonMissed, 2)
+	for range 12 {
+		w.run("a", model.AttemptSucceeded, 1)
+	}
+	if w.Store.Read().Fire(fsmtest.Key("a"), midnight+hour) != nil {
+		t.Fatal("the failed time is still in memory")
+	}
+	same(t, "archived times", undoneHours(w), []int{1, 2, 3})
+	why := strings.Join(w.state().WhyJob(w.state().Catalog().Job(fsmtest.Key("a")), time.UTC).Lines, "\n")
+	if !strings.Contains(why, "Not done: 3 scheduled times") {
+		t.Errorf("the explanation is:\n%s", why)
+	}
+
+	plan, _ := w.state().ToMakeUp(MakeUpRequest{Range: model.Range{From: midnight, To: midnight + 2*hour + 1}})
+	jobs := []fsm.BackfillJob{{Job: fsmtest.Key("a"), Times: plan.Jobs[0].Times}}
+	same(t, "queued", w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Jobs: jobs}), any([]int{2}))
+	for range 2 {
+		w.now += hour / 60
+		run := fsm.First(w.Store.Read().ActiveRuns(fsmtest.Key("a")))
+		w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run.ID, Task: run.Gate}, Node: "n1", Incarnation: 1}}})
+		w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
+			AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
+		}}})
+	}
+	same(t, "after a heal", undoneHours(w), []int{3})
+
+	w.run("a", model.AttemptSucceeded, 1)
+	w.now += 8 * 24 * hour
+	w.Do(model.OpPruneHistory, fsm.PruneHistory{At: w.now, Jobs: []model.JobKey{fsmtest.Key("a")}})
+	if fsm.First(w.Store.Read().Backfills(fsmtest.Key("a"), 0)) != nil {
+		t.Fatal("the requests are still in memory")
+	}
+	same(t, "after the requests have expired", undoneHours(w), []int{3})
+	skipped, _ := w.state().ToHeal(MakeUpRequest{Range: model.Range{From: midnight, To: w.now}}, nil)
+	same(t, "the skipped times", []int{len(skipped.Jobs[0].Times), skipped.Jobs[0].LeftOut}, []int{1, 1})
 }

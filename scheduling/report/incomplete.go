@@ -91,9 +91,7 @@ func (s *State) MissingFires(q catalog.FireQuery) *api.Incomplete {
 
 // MissingBackfills reports whether backfill requests of a job may be missing. It returns nil if none are.
 func (s *State) MissingBackfills(key model.JobKey) *api.Incomplete {
-	return s.missing(selectorOf(key), model.Range{}, func(j *catalog.Job) model.Time {
-		return cmp.Or(j.Stats, &model.JobStats{}).BackfillsRemovedUntil
-	})
+	return s.missing(selectorOf(key), model.Range{}, requestsLeftUntil)
 }
 
 // MissingVersions reports whether versions of a job may be missing. It returns nil if none are.

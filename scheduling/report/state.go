@@ -33,6 +33,8 @@ type State struct {
 	timetables  cronspec.Cache
 	knownLosses *model.HistoryLosses
 	reader      *archive.Reader
+	// withoutRecords is the state to which archived records were added, or nil.
+	withoutRecords *State
 }
 
 // Known returns a job, which may be deleted. The error wraps model.ErrNotFound.

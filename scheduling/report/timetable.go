@@ -26,15 +26,6 @@ func runInGap(s *model.Schedule) { s.DSTGap = "" }
 
 func unmoved(s *model.Schedule) { s.Otherwise, s.Pins = "", nil }
 
-// Moved returns the amount by which a calendar has moved a run.time of a job, or 0 if the job is not scheduled for it.
-func (s *State) Moved(key model.JobKey, runTime model.Time) model.Duration {
-	version := s.LatestVersion(key)
-	if version == nil {
-		return 0
-	}
-	return timetable(version, cronspec.Unbounded).ForRunTime(runTime).Moved()
-}
-
 // within returns what two ranges share. It may be empty.
 func within(a, b model.Range) model.Range {
 	return model.Range{From: max(a.From, b.From), To: min(a.End(), b.End())}

@@ -133,7 +133,7 @@ func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
-	w.why("a", "", "^a succeeded.*still counts as failing: no run for "+(midnight+hour).String())
+	w.why("a", "", "^a succeeded.*still counts as failing: task main has not succeeded in a run for "+(midnight+hour).String())
 }
 
 func TestWhyDoesNotSuggestARetryOfARepeatedRun(t *testing.T) {

@@ -53,17 +53,11 @@ func (e *explanation) archivedRunIn(r model.Range) *model.Run {
 	return e.Run(id)
 }
 
-// suggestBackfill names the command that runs an archived skipped time, which heal does not find.
-func (e *explanation) suggestBackfill(f *model.Fire, at model.Time) {
-	switch {
-	case f.HealedBy != "":
-		e.line("A heal has started run %s for the skipped times", f.HealedBy)
-	case e.job.Row != nil && f.Healable():
-		e.suggestHeal(f, e.RepeatCommand(&model.Run{Namespace: f.Namespace, Job: f.Job, ScheduledAt: at}), 1)
-	}
-}
-
 // suggestNewRun is suggestRetry for an archived run.
 func (e *explanation) suggestNewRun(r *model.Run) {
+	if t := r.FireTime(); t != 0 && !r.Side { // the time may have been made up since
+		e.suggestForTime(t)
+		return
+	}
 	e.suggest("%sThe run is archived, and cannot be retried. To do its work again: %s", e.outputHint(r), e.RepeatCommand(r))
 }

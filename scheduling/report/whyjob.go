@@ -41,8 +41,17 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 
 // stillFailing explains why a job counts as failing although the run that is explained has succeeded.
 func (e *explanation) stillFailing(stats *model.JobStats) {
-	if stats != nil && stats.FailedInRow > 0 && stats.FailedFor != 0 && e.answer.State == string(model.RunSucceeded) {
+	if stats == nil || stats.FailedInRow == 0 || stats.FailedFor == 0 || e.answer.State != string(model.RunSucceeded) {
+		return
+	}
+	t := stats.TroubleOf(model.ParamGroup{})
+	if len(t.Tasks) > 0 {
+		e.line("The job still counts as failing: task %s has not succeeded in a run for %s or later", t.Tasks[0].Name, t.Tasks[0].For.Seconds())
+	} else {
 		e.line("The job still counts as failing: no run for %s or later has succeeded since the last failure", stats.FailedFor.Seconds())
+	}
+	if run := e.Run(t.RunID); run != nil && run.FireTime() == 0 && e.needsRetry(run) {
+		e.suggestRetry(run)
 	}
 }
 

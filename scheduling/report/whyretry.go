@@ -36,7 +36,10 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		return
 	}
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
-	switch {
+	switch m := fsm.PlanResume(e.View, r, e.Now); {
+	case m.Task != "" && refusal == "" && r.Caller == nil:
+		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe)
+		e.suggestChoices(fromTaskCommand(m), retryLatestCommand(r))
 	case calls.obstacle != "" && refusal == "":
 		if !calls.ownVersionMayFail {
 			output += e.text("To retry it with version %d: rota retry %s. ", r.Version, r.ID)

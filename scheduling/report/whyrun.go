@@ -112,6 +112,8 @@ func (e *explanation) nameRun(r *model.Run) string {
 		return e.text("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
 	case r.Trigger == model.TriggerRepeat:
 		return e.text("run %s, due at %s", r.ID, e.when(r.DueAt()))
+	case r.For != 0 && r.Trigger != model.TriggerHeal && r.Trigger != model.TriggerBackfill:
+		return e.text("run %s, requested for %s", r.ID, e.when(r.For))
 	case r.For != 0:
 		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
 	case r.Origin != "" && r.Caller == nil:
@@ -233,10 +235,14 @@ func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation)
 	return r, chain
 }
 
-// failure explains a run that has ended without success.
+// failure explains a run that has ended without doing the regular work.
 func (e *explanation) failure(r *model.Run) {
 	s := e.Culprit(r)
 	switch {
+	case r.Idle:
+		e.line("All its tasks were skipped, so it starts no follower and does not show that a failure is fixed")
+	case r.State == model.RunSucceeded && r.Side:
+		e.line("It is a side run with other params, so it starts no follower and does not count for the regular work")
 	case r.State == model.RunSucceeded:
 	case r.Failure != nil:
 		e.because(r.Failure)

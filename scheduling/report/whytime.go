@@ -49,6 +49,7 @@ func (e *explanation) around(at time.Time) model.Range {
 
 func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	e.loadFiresAround(r)
+	e.State = e.withPastTimes(catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: r}, maxTimes).State
 	for f := range e.rows(e.job.Key, r) {
 		if times, _ := e.timesOf(f, r, 1); len(times) > 0 || e.ScheduleOf(f) == nil {
 			at := append(times, r.From)[0]
@@ -63,7 +64,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	b := fsm.First(e.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
 	if requested {
-		e.suggestRepeat(b.Time) // the first suggestion is the one that is shown
+		e.suggestForTime(b.Time) // the first suggestion is the one that is shown
 	}
 	e.explainNoRow(r, zone)
 	if requested {
@@ -102,7 +103,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		if b := e.Backfill(e.job.Key, at); b != nil {
 			e.madeUp(b)
 		} else {
-			e.suggestRepeat(at)
+			e.suggestForTime(at)
 		}
 		return
 	}
@@ -123,21 +124,24 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	}
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
-	} else if f.Archived {
-		e.suggestBackfill(f, at)
 	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
 		if count > 1 && count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
 			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
 		}
-		e.suggestHeal(f, heal, count)
+		e.suggestHeal(f, at, heal, count)
 	}
 }
 
 // suggestHeal names the command that runs one of count skipped times.
-func (e *explanation) suggestHeal(f *model.Fire, command string, count int) {
+func (e *explanation) suggestHeal(f *model.Fire, at model.Time, command string, count int) {
+	plan, err := e.ToHeal(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}}, []string{f.Reason})
+	undecided := err == nil && plan.Undecided > 0
 	switch {
-	case f.MayHaveRun():
-		e.suggest("First check whether it ran before the restore. If it did not: %s", command)
+	case undecided && f.MayHaveRun():
+		e.suggest("First check whether it ran before the restore. If it did not: %s", withAgain(command))
+	case undecided:
+		e.line("A heal leaves out %s, because %s", at.Seconds(), plan.Listed[0].LeftOut)
+		e.suggestChoices("", withAgain(command))
 	case count <= 1:
 		e.suggest("To run it now: %s", command)
 	default:
@@ -193,18 +197,15 @@ func (e *explanation) madeUp(b *model.Backfill) {
 	case b.RunID == "":
 		how = e.text("it was still queued in the backup from which the cluster was restored, and may have run since")
 	}
-	e.line("A %s was requested%s at %s: %s", e.word(b.Trigger), e.by(b.By), b.RequestedAt.Seconds(), how)
+	if b.Trigger == model.TriggerHeal || b.Trigger == model.TriggerBackfill {
+		e.line("A %s was requested%s at %s: %s", e.word(b.Trigger), e.by(b.By), b.RequestedAt.Seconds(), how)
+	} else {
+		e.line("Another run for this time was started%s at %s: %s", e.by(b.By), b.RequestedAt.Seconds(), how)
+	}
 	if b.Queued {
 		e.blockedBackfills()
 	}
-	e.suggestRepeat(b.Time)
-}
-
-// suggestRepeat names the command that repeats a time, if its latest run has failed.
-func (e *explanation) suggestRepeat(at model.Time) {
-	if e.job.Row != nil && e.LastRunFailed(e.job.Key, at) {
-		e.suggest("To run it again: rota backfill %s --failed --from %s --to %s", e.argument(), at.Seconds(), at.Add(model.Duration(time.Second)).Seconds())
-	}
+	e.suggestForTime(b.Time)
 }
 
 // blockedBackfills reports why the queued times of the job cannot start, if that is so.

@@ -23,7 +23,7 @@ func TestWhyCoversAllAdjacentSkips(t *testing.T) {
 	}
 	w.why("a", at(1), fmt.Sprintf("To run it now: rota heal a --reason blackout --from %s --to %s", at(1), end(1).Seconds()))
 
-	jobs, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight + 2*hour, To: end(5)}, []string{model.ReasonMissed})
+	jobs, err := w.toHeal(model.Range{From: midnight + 2*hour, To: end(5)}, []string{model.ReasonMissed})
 	if err != nil || len(jobs) != 1 || len(jobs[0].Times) != 4 {
 		t.Errorf("the suggested command queues %+v, %v; want 4 times", jobs, err)
 	}
@@ -35,15 +35,11 @@ func TestTimesThatARestoreSkippedMayHaveRun(t *testing.T) {
 	for _, at := range []string{"", (midnight + hour).Seconds()} {
 		w.why("a", at, "may have run for .*so it may have run before the restore.*First check whether it ran before the restore. If it did not: rota heal a")
 	}
-	healed, err := w.state().ToHeal(model.Selector{}, model.Range{}, []string{model.ReasonRestored})
-	if err != nil {
-		t.Fatal(err)
-	}
-	again, err := w.state().ToBackfill(healed[0].JobKey, model.Range{From: midnight + hour, To: w.now}, 1, true, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, p := range append(healed, again) {
-		same(t, "the note", p.Note, "times that a restore skipped may have run before it: check that before you repeat them")
+	for again, want := range map[bool][]int{false: {0, 2}, true: {2, 0}} {
+		plan, err := w.state().ToHeal(MakeUpRequest{Again: again}, []string{model.ReasonRestored})
+		if err != nil {
+			t.Fatal(err)
+		}
+		same(t, "the times that are taken and left out", []int{len(plan.Jobs[0].Times), plan.Undecided}, want)
 	}
 }

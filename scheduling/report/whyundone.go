@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 const (
@@ -64,27 +66,71 @@ func (e *explanation) undoneTimes() {
 	for _, t := range e.job.Stats.Troubles() {
 		from = model.Earliest(from, t.UndoneFrom)
 	}
-	u := undone.OfJob(e.View, e.job.Key, from, e.Now)
+	q := catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: model.Range{From: from, To: e.Now + 1}, Class: model.Class.IsMishap}
+	past := e.withPastTimes(q, undone.MaxRows)
+	lacksUntil := e.firesRemovedUntil(e.job, &q)
+	if past.truncated {
+		lacksUntil = e.Now
+	}
+	u := undone.OfJob(past.View, e.job.Key, from, e.Now, lacksUntil)
 	isExplained := u.Count() == 1 && u.From == e.answer.ScheduledAt
-	if !isExplained || !repeatsWork().MatchString(e.suggestion) {
+	if u != nil && (!isExplained || !repeatsWork().MatchString(e.suggestion)) {
 		e.notDone(u)
 	}
+}
+
+// suggestForTime names the command that makes up a time whose latest run has failed or was cancelled, or explains why a
+// person must decide about it. It reports whether the time is such a time.
+func (e *explanation) suggestForTime(at model.Time) bool {
+	if at == 0 || e.job.Row == nil {
+		return false
+	}
+	plan, err := e.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}})
+	if err != nil || len(plan.Listed) == 0 || plan.Listed[0].State == model.UndoneMissed {
+		return false
+	}
+	if t := &plan.Listed[0]; t.LeftOut != "" {
+		e.needsDecision(t)
+	} else {
+		e.suggestMakeUp(e.healCommand(at))
+	}
+	return true
+}
+
+// healCommand returns the command that previews the make-up of one time.
+func (e *explanation) healCommand(at model.Time) string {
+	return (&model.Undone{From: at}).Command(e.argument()) + " --to " + at.Add(model.Duration(time.Second)).Seconds()
 }
 
 // cancelledTime names the command that repeats a time, if its latest run was cancelled.
 func (e *explanation) cancelledTime(at model.Time) {
 	if at != 0 && e.job.Row != nil && fsm.UndoneAs(e.View, e.Fire(e.job.Key, at), e.Backfill(e.job.Key, at)) == model.UndoneCancelled {
-		u := &model.Undone{From: at}
 		e.line("The work for %s is not done", at.Seconds())
-		e.suggestMakeUp(u.Command(e.argument()) + " --to " + at.Add(model.Duration(time.Second)).Seconds())
+		e.suggestForTime(at)
 	}
 }
 
-// notDone adds the times of u, which may be nil.
-func (e *explanation) notDone(u *model.Undone) {
-	if u == nil {
-		return
+// needsDecision explains why a heal leaves out a time, and names the choices.
+func (e *explanation) needsDecision(t *api.UndoneTime) {
+	e.line("A heal leaves out %s, because %s", t.Time.Seconds(), t.LeftOut)
+	e.suggestChoices(t.Fix, withAgain(e.healCommand(t.Time)))
+}
+
+// suggestChoices names two commands that may repeat work. The first one may be empty.
+func (e *explanation) suggestChoices(continues, startsOver string) {
+	text := e.text("Decide what may run again. To run everything again: %s", startsOver)
+	if continues != "" {
+		text = e.text("Decide what may run again. To continue the run: %s. To run everything again: %s", continues, startsOver)
 	}
+	if e.suggestion == "" {
+		e.suggest("%s", text)
+	} else {
+		e.answer.Lines = append(e.answer.Lines, text)
+	}
+}
+
+// notDone adds the times of u, with the command that makes them up, and the first time that this command leaves out.
+func (e *explanation) notDone(u *model.Undone) {
 	how := strings.Join(u.Describe(e.text), e.text(", "))
 	switch {
 	case u.Partial:
@@ -94,8 +140,18 @@ func (e *explanation) notDone(u *model.Undone) {
 	default:
 		e.line("Not done: %d scheduled times from %s to %s (%s)", u.Count(), u.From.Seconds(), u.Until.Seconds(), how)
 	}
-	if u.NeedsRequest() {
+	if !u.NeedsRequest() {
+		return
+	}
+	plan := &MakeUps{}
+	if u.Count() <= api.MaxUndoneTimes && !u.Partial {
+		plan, _ = e.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: u.From, To: u.Until + 1}})
+	}
+	if plan == nil || plan.Undecided < u.Count()-u.Queued {
 		e.suggestMakeUp(u.Command(e.argument()))
+	}
+	if plan != nil && plan.Undecided > 0 {
+		e.needsDecision(&plan.Listed[0])
 	}
 }
 

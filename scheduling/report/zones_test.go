@@ -19,7 +19,7 @@ func TestAMovedTimeIsMadeUpForOnce(t *testing.T) {
 	w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{Job: job, Version: 1, Instant: nine, Next: nine + day, Skip: model.ReasonMissed}}})
 	setOffset(-time.Hour)
 	r := model.Range{From: midnight, To: w.now}
-	healed, err := w.state().ToHeal(model.Selector{}, r, nil)
+	healed, err := w.toHeal(r, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,10 @@ type Backfilled struct {
 	LeftOut int `json:"left_out"`
 	// Jobs lists the result for each job.
 	Jobs []BackfilledJob `json:"jobs"`
-	// Times lists the first 1,000 times that a heal with the parameter undone has found, by job and time.
+	// Undecided is the number of times in left_out that are not done, and need a person's decision.
+	Undecided int `json:"undecided,omitempty"`
+	// Times lists the first 1,000 times that a heal with the parameter undone, or a backfill with the parameter failed, has
+	// found. The times that need a decision come first. Other heals list only those.
 	Times []UndoneTime `json:"times,omitempty"`
 	// NotIncluded counts the failed and cancelled times in the range that this kind of request does not repeat. A heal
 	// with the parameter undone repeats them.
@@ -53,17 +56,24 @@ type UndoneTime struct {
 	model.JobKey
 	// Time is the scheduled time.
 	Time model.Time `json:"time"`
-	// State is failed, cancelled or missed.
+	// State is failed, cancelled, missed or skipped.
 	State string `json:"state"`
 	// RunID is the ID of the latest run for the time. It is omitted if the time was missed.
 	RunID string `json:"run_id,omitempty"`
 	// Cause explains why the run did not succeed, or why the time was missed.
 	Cause *model.Cause `json:"cause,omitempty"`
-	// Succeeded is the number of tasks and shards that have succeeded in that run. A new run repeats them, and a retry
-	// does not. It is omitted if the run has left memory.
+	// Succeeded is the number of tasks and shards that have succeeded in that run. It is omitted if the run has left
+	// memory.
 	Succeeded int `json:"succeeded,omitempty"`
 	// MayHaveRun is true if that run has failed because its node or its result was lost, so its work may have been done.
 	MayHaveRun bool `json:"may_have_run,omitempty"`
+	// Resumes is true if that run is resumed, so that what has succeeded does not run again. Otherwise the time gets a new
+	// run.
+	Resumes bool `json:"resumes,omitempty"`
+	// LeftOut explains why the time is not made up. A request with the parameter again gives it a new run.
+	LeftOut string `json:"left_out,omitempty"`
+	// Fix is another command with which a person can continue a time that is left out.
+	Fix string `json:"fix,omitempty"`
 }
 
 // BackfilledJob is the result of a heal or a backfill for one job.
@@ -103,14 +113,30 @@ type Unqueued struct {
 // Heal runs the jobs once for each scheduled time that was skipped for one of the given reasons. If no reasons are
 // given, it uses all reasons except calendar, shadow and restored. It is safe to repeat.
 func (c *Client) Heal(ctx context.Context, s Selection, reasons []string, o BackfillOptions) (Backfilled, error) {
-	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "reason", strings.Join(reasons, ",")))
+	return c.HealWith(ctx, s, HealRequest{BackfillOptions: o, Reasons: reasons})
 }
 
-// HealUndone runs the jobs once for each scheduled time that has failed, was cancelled or was missed. If node is not
-// empty, it runs only the times that involve the node with this name. A repeated call starts only the times whose new
-// run has failed too.
+// HealUndone makes up each time that has failed, was cancelled or was missed. It resumes a run of which a part has
+// succeeded. If node is not empty, it takes only the times that involve the node with this name. A repeated call starts
+// only the times that have failed again.
 func (c *Client) HealUndone(ctx context.Context, s Selection, node string, o BackfillOptions) (Backfilled, error) {
-	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "undone", "true", "node", node))
+	return c.HealWith(ctx, s, HealRequest{BackfillOptions: o, Undone: true, Node: node})
+}
+
+// HealRequest describes a heal with all its options.
+type HealRequest struct {
+	BackfillOptions
+	// Reasons is as for [Client.Heal]. Undone and Node select the times as [Client.HealUndone] does.
+	Reasons []string
+	Undone  bool
+	Node    string
+	// Again gives each time a new run, even if that repeats work or may do so.
+	Again bool
+}
+
+// HealWith is like [Client.Heal] and [Client.HealUndone], and can repeat work.
+func (c *Client) HealWith(ctx context.Context, s Selection, h HealRequest) (Backfilled, error) {
+	return write[Backfilled](ctx, c, h.post("/v1/heal", s, "reason", strings.Join(h.Reasons, ","), "undone", ifTrue(h.Undone), "node", h.Node, "again", ifTrue(h.Again)))
 }
 
 // Backfill runs a job once for each past scheduled time that has had no run. If again is true, it also runs the times
@@ -133,8 +159,8 @@ type BackfillParams struct {
 // BackfillRequest describes a backfill with all its options.
 type BackfillRequest struct {
 	BackfillOptions
-	// Again also runs the times that have had a run, and Failed only those whose latest run has failed. At most one of
-	// them may be set.
+	// Again also runs the times that have had a run, and Failed only those whose latest run has failed. With both,
+	// each failed time gets a new run, even if its run could be resumed.
 	Again, Failed bool
 	// Params are given to each run.
 	Params map[string]string

@@ -79,8 +79,7 @@ func TestQuestionsAreRefused(t *testing.T) {
 		"GET jobs/a/calendar?year=1970": "from 1971 to 2198", "GET jobs/a/calendar?year=2199": "from 1971", "GET jobs/a/calendar?year=x": "from 1971",
 		"GET jobs/a/calendar?tz=Mars": "use a zone",
 		"POST heal":                   "from is missing", "POST heal?from=1h&job=x": "not found", "POST heal?from=1h&dryrun": "did you mean",
-		"POST jobs/a/backfill?failed&again": "give one of them",
-		"POST pause":                        "which is required", "POST pause?namespace=*&job=a": "to pause one job", "DELETE jobs/a/backfill?dry_run": "nothing was done",
+		"POST pause": "which is required", "POST pause?namespace=*&job=a": "to pause one job", "DELETE jobs/a/backfill?dry_run": "nothing was done",
 	} {
 		method, path, _ := strings.Cut(call, " ")
 		if rec := w.call(method, "/v1/"+path, nil); rec.Code/100 != 4 || !strings.Contains(rec.Body.String(), want) {

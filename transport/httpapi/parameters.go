@@ -36,7 +36,8 @@ const nodeFilters = " role region label:node state:node health q:node id attenti
 // the keys of its parameters. If a name has several meanings, its keys have a suffix after a colon.
 var parameters = map[string]parameter{
 	"after":           {"", "The time after which to list times: RFC 3339, or a duration from now. Defaults to now."},
-	"again":           {false, "Also run for the times that have already had a run, or may have. It cannot be combined with failed."},
+	"again":           {false, "Also run for the times that have already had a run, or may have. With failed, give each failed time a new run instead of resuming its run."},
+	"again:heal":      {false, "Give each time a new run, even if that repeats work that has succeeded or may have."},
 	"at":              {"", "The scheduled time to explain. A time without an offset is in the job's time zone, or in tz if the job has none."},
 	"attempt":         {0, "The number of the attempt, counted from 1. Defaults to the latest attempt."},
 	"attention":       {false, "Select only nodes that are unreachable, cannot start work, or have quarantined tasks, a nearly full disk or a wrong clock."},

@@ -344,7 +344,9 @@ func TestAFailedBackfillIsNotRepeatedWithoutItsParams(t *testing.T) {
 		w.arm(run.ID, 1)
 		w.failed(run.ID)
 	}
-	wantError(t, w.as("", "POST", "/v1/jobs/a/backfill?failed", nil), http.StatusConflict, api.CodeConflict, "give them again with --param")
+	if got := answer[api.Backfilled](t, w.as("", "POST", "/v1/jobs/a/backfill?failed", nil), http.StatusOK); got.Queued != 0 || got.Undecided != 1 {
+		t.Errorf("without the params, the response is %+v", got)
+	}
 	answer[api.Backfilled](t, w.as("", "POST", "/v1/jobs/a/backfill?failed", dry), http.StatusOK)
 }
 

@@ -79,7 +79,7 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup restore -", stdin: backup, says: "cancelled 1 run that"},
 		{args: "backup restore " + file, says: "includes them: web/a and 2 more"},
 		{args: "backup restore " + file, says: "rota resume --namespace db\nRestored 4 jobs"},
-		{args: "backup restore " + file, says: "had queued are cancelled: list them with rota backfill JOB, and request them again with rota backfill JOB --again"},
+		{args: "backup restore " + file, says: "had queued are cancelled. To list the work that is not done: rota heal --undone"},
 		{args: "backup restore --no-history " + file, says: "had queued are dropped", asked: "no_history=true"},
 		{args: "backup restore " + file + ".half", code: 2, says: "truncated"},
 	} {

@@ -62,33 +62,32 @@ func (r *refresher) refreshCause(e *model.Event) {
 
 // addUndone sets the fields Undone and Fix of a failure, a missed time or a recovery.
 func (r *refresher) addUndone(e *model.Event) {
-	if e.UndoneFrom != 0 && !e.Closed {
+	if e.UndoneFrom != 0 && (!e.Closed || e.RunID != "") { // a closed alert without a run was dismissed
 		key := undoneKey{e.JobKey(), e.UndoneFrom}
 		if _, known := r.undone[key]; !known {
-			r.undone[key] = undone.OfJob(r.View, key.job, key.from, r.now)
+			sums := cmp.Or(r.Catalog().Job(key.job).Sums(), &model.Sums{})
+			r.undone[key] = undone.OfJob(r.View, key.job, key.from, r.now, sums.Until)
 		}
 		e.Undone = r.undone[key]
 	}
-	// A retry is better than a new run if it is the only way, or if it keeps work that has succeeded.
 	failed := r.failedRunOf(e)
 	switch {
-	case failed != nil && (failed.FireTime() == 0 || r.Fire(e.JobKey(), failed.FireTime()).HadParams() || e.Undone.Count() == 1 && undone.RepeatedWork(r.View, failed) > 0):
+	case failed != nil && fsm.PlanResume(r.View, failed, r.now).Task != "":
+		e.Fix = "rota why " + failed.ID
+	case failed != nil:
 		e.Fix = "rota retry " + failed.ID
 	case e.Undone.NeedsRequest():
 		e.Fix = e.Undone.Command(translation.ArgumentOf(e.JobKey()))
 	}
 }
 
-// failedRunOf returns the failed run that an event concerns, if it has not been repeated and can be retried by itself.
+// failedRunOf returns the run of a failure if only a retry can repeat it, and no other run has done so.
 func (r *refresher) failedRunOf(e *model.Event) *model.Run {
-	id := e.RunID
-	if e.Undone.Count() == 1 && e.Name == model.EventRecovered {
-		id = cmp.Or(r.Fire(e.JobKey(), e.Undone.From), &model.Fire{}).RunID
-	} else if e.Name != model.EventFailure {
+	run := r.Run(e.RunID)
+	if e.Name != model.EventFailure || run == nil || run.State != model.RunFailed || run.Caller != nil {
 		return nil
 	}
-	run := r.Run(id)
-	if run == nil || run.State != model.RunFailed || run.Caller != nil {
+	if t := run.FireTime(); t != 0 && !run.Side && !r.Fire(run.JobKey(), t).HadParams() {
 		return nil
 	}
 	if successor, _ := r.SuccessorOf(run); successor != "" {

@@ -21,7 +21,7 @@ var formatArgument = map[string]int{
 }
 
 // notMessages are the literals that look like messages but are flags, attributes, units or errors.
-var notMessages = []string{" --namespace ", " --to ", "rota retry ", ", jitter ", ", not_before ", ", not_after ", "%d bytes", "%w: at: %w"}
+var notMessages = []string{" --namespace ", " --to ", "rota retry ", "rota why ", ", jitter ", ", not_before ", ", not_after ", "%d bytes", "%w: at: %w"}
 
 // messageLiterals returns the string literals of the health checks and the explanations. The value is true if every occurrence of the literal
 // is passed to a locale.

@@ -10,8 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// maxRows bounds the rows of the ledger that OfJob reads.
-const maxRows = 2000
+// MaxRows bounds the rows of the ledger that OfJob reads.
+const MaxRows = 2000
 
 // AddRow counts the undone times of a row whose class is a mishap.
 func AddRow(u *model.Undone, v *fsm.View, f *model.Fire) {
@@ -39,6 +39,7 @@ func addRequest(u *model.Undone, v *fsm.View, b *model.Backfill) {
 // WayOf is like [fsm.UndoneAs], but returns [model.UndoneQueued] for a time that is being made up. A queue can be
 // blocked for long, so such a time must not count as done.
 func WayOf(v *fsm.View, row *model.Fire, b *model.Backfill) string {
+	b = b.Counted()
 	isRequested := b != nil && (b.Queued || v.RunActive(b.RunID))
 	if isRequested && !b.Healed && (b.UnlessDone || fsm.UndoneAs(v, row, nil) != "") {
 		return model.UndoneQueued
@@ -59,7 +60,7 @@ func OtherRequests(v *fsm.View, key model.JobKey, r model.Range) iter.Seq[*model
 			if !r.Has(b.Time) {
 				return
 			}
-			if b.Result == "" && !b.UnlessDone || b.Result == model.RunSucceeded {
+			if result := b.Counted().Result; result == "" && !b.UnlessDone || result == model.RunSucceeded {
 				continue
 			}
 			if row := RowOf(v, b); (row == nil || !row.Class().IsMishap()) && !yield(b) {
@@ -69,12 +70,13 @@ func OtherRequests(v *fsm.View, key model.JobKey, r model.Range) iter.Seq[*model
 	}
 }
 
-// OfJob counts the undone times of a job from a time until now. It returns nil if there are none.
-func OfJob(v *fsm.View, key model.JobKey, from, now model.Time) *model.Undone {
+// OfJob counts the undone times of a job from a time until now. It returns nil if there are none. The view may lack rows
+// up to the time lacksUntil.
+func OfJob(v *fsm.View, key model.JobKey, from, now, lacksUntil model.Time) *model.Undone {
 	u, read := &model.Undone{}, 0
 	for f := range v.FiresBack(key, now) {
 		read++
-		if f.Last() < from || read > maxRows {
+		if f.Last() < from || read > MaxRows {
 			break
 		}
 		if f.Class().IsMishap() {
@@ -87,16 +89,14 @@ func OfJob(v *fsm.View, key model.JobKey, from, now model.Time) *model.Undone {
 	if u.Count() == 0 {
 		return nil
 	}
-	stats := v.Stats(key)
-	if read > maxRows || stats != nil && stats.Sums != nil && stats.Sums.Until >= from {
+	if read > MaxRows || lacksUntil >= max(from, 1) {
 		u.Partial, u.From = true, min(u.From, from)
 	}
 	return u
 }
 
-// RepeatedWork returns the number of tasks and shards of a run that have succeeded, and that a new run for the same time
-// would repeat. r may be nil.
-func RepeatedWork(v *fsm.View, r *model.Run) (shards int) {
+// SucceededWork returns the number of tasks and shards of a run that have succeeded. r may be nil.
+func SucceededWork(v *fsm.View, r *model.Run) (shards int) {
 	if r == nil {
 		return 0
 	}

@@ -27,7 +27,7 @@ const unqueueWait = 5 * time.Second
 // backfillRequest is what heal and backfill share.
 type backfillRequest struct {
 	state   *report.State
-	jobs    model.Selector
+	times   report.MakeUpRequest
 	command fsm.QueueBackfills
 	answer  api.Backfilled
 }
@@ -37,15 +37,17 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 	jobs, past, badRange := a.Lookup.PastOf(r, s)
 	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
 	dry, badDry := decode.FlagOf(q, decode.DryRun)
-	if err := cmp.Or(badRange, badParallel, badDry); err != nil {
+	again, badAgain := decode.FlagOf(q, "again")
+	if err := cmp.Or(badRange, badParallel, badDry, badAgain); err != nil {
 		return nil, err
 	}
 	if needsFrom && past.From == 0 {
 		return nil, respond.BadRequest("from is missing: name the first time to run for")
 	}
 	return &backfillRequest{
-		state: s, jobs: jobs, command: fsm.QueueBackfills{At: s.Now, Trigger: trigger, Parallel: int(parallel)},
-		answer: api.Backfilled{Range: past, DryRun: dry, Jobs: []api.BackfilledJob{}},
+		state: s, times: report.MakeUpRequest{Jobs: jobs, Range: past, Again: again},
+		command: fsm.QueueBackfills{At: s.Now, Trigger: trigger, Parallel: int(parallel), Anew: again},
+		answer:  api.Backfilled{Range: past, DryRun: dry, Jobs: []api.BackfilledJob{}},
 	}, nil
 }
 
@@ -58,74 +60,71 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	q := r.URL.Query()
 	reasons, badReason := decode.ChoicesOf(q, "reason", model.SkipReasons()...)
 	undone, badUndone := decode.FlagOf(q, "undone")
-	if err := cmp.Or(badReason, badUndone, auth.CallerOf(r).MayChange(cmp.Or(req.jobs.Namespace, decode.EveryNamespace))); err != nil {
+	if err := cmp.Or(badReason, badUndone, auth.CallerOf(r).MayChange(cmp.Or(req.times.Jobs.Namespace, decode.EveryNamespace))); err != nil {
 		return err
 	}
-	var jobs []*report.PastTimes
-	switch {
+	var plan *report.MakeUps
+	switch req.times.Node = q.Get("node"); {
 	case undone && len(reasons) > 0:
 		err = respond.BadRequest("undone selects the failed, cancelled and missed times, and reason selects skipped times: give one of them")
 	case undone:
-		jobs, err = req.findUndone(q.Get("node"))
-	case q.Get("node") != "":
+		plan, err = req.findUndone()
+	case req.times.Node != "":
 		err = respond.BadRequest("node can be given only together with undone")
 	default:
-		jobs, err = req.state.ToHeal(req.jobs, req.answer.Range, reasons)
+		plan, err = req.state.ToHeal(req.times, reasons)
 		if len(reasons) == 0 {
-			req.answer.NotIncluded = req.state.CountUndone(req.jobs, req.answer.Range, model.UndoneFailed, model.UndoneCancelled)
+			req.answer.NotIncluded = req.state.CountUndone(req.times.Jobs, req.times.Range, model.UndoneFailed, model.UndoneCancelled)
 		}
 	}
 	if err != nil {
 		return err
 	}
-	return a.queueBackfills(w, r, req, jobs)
+	return a.queueBackfills(w, r, req, plan)
 }
 
-// findUndone returns the times for a heal with the parameter undone, and describes them in the response. node may name a
-// node that has been removed since.
-func (req *backfillRequest) findUndone(node string) (jobs []*report.PastTimes, err error) {
-	s := req.state
+// findUndone returns the times for a heal with the parameter undone. The request may name a node that has been removed.
+func (req *backfillRequest) findUndone() (*report.MakeUps, error) {
+	s, node := req.state, req.times.Node
 	req.command.Again, req.command.Undone = true, true
-	req.answer.Unscheduled = s.UnscheduledFailures(req.jobs, req.answer.Range, node)
-	jobs, req.answer.Times, err = s.ToMakeUp(req.jobs, req.answer.Range, node)
-	if err == nil && node != "" && len(req.answer.Times)+req.answer.Unscheduled == 0 && s.NodeByName(node) == nil {
+	req.answer.Unscheduled = s.UnscheduledFailures(req.times)
+	plan, err := s.ToMakeUp(req.times)
+	if err == nil && node != "" && len(plan.Listed)+req.answer.Unscheduled == 0 && s.NodeByName(node) == nil {
 		err = fmt.Errorf(`node %.64q: %w, and no time in the range involves it: "rota nodes" lists the nodes`, node, model.ErrNotFound)
 	}
-	return jobs, err
+	return plan, err
 }
 
 // Backfill serves POST /v1/jobs/{name}/backfill.
 func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
-	again, badAgain := decode.FlagOf(r.URL.Query(), "again")
 	failed, badFailed := decode.FlagOf(r.URL.Query(), "failed")
 	req, err := a.backfillRequestOf(r, model.TriggerBackfill, !failed)
-	if err := cmp.Or(badAgain, badFailed, err); err != nil {
+	if err := cmp.Or(badFailed, err); err != nil {
 		return err
 	}
 	params, err := req.giveParams(r, key)
 	if err != nil {
 		return err
 	}
-	req.command.Again, req.command.Failed = again || failed, failed
-	var job *report.PastTimes
-	switch {
-	case again && failed:
-		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
-	case failed:
-		job, err = req.state.ToRepeat(key, req.answer.Range, req.command.Parallel, params)
-		req.answer.NotIncluded = req.state.CountUndone(model.Selector{Namespace: key.Namespace, Name: key.Name}, req.answer.Range, model.UndoneCancelled)
-	default:
-		job, err = req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again, params)
+	req.command.Again, req.command.Failed = req.times.Again || failed, failed
+	req.times.Jobs, req.times.Params = model.Selector{Namespace: key.Namespace, Name: key.Name}, params
+	plan := &report.MakeUps{Jobs: make([]*report.PastTimes, 1)}
+	if failed {
+		plan, err = req.state.ToRepeat(req.times, req.command.Parallel)
+		req.answer.NotIncluded = req.state.CountUndone(req.times.Jobs, req.times.Range, model.UndoneCancelled)
+	} else {
+		plan.Jobs[0], err = req.state.ToBackfill(key, req.times.Range, req.command.Parallel, req.times.Again, params)
 	}
 	if err != nil {
 		return err
 	}
+	job := plan.Jobs[0]
 	// Apply checks each batch alone, so the whole request is checked here.
 	if size := len(model.Marshal(params)); len(params) > 0 && size*len(job.Times) > model.MaxBackfillParamBytes {
 		return respond.BadRequest("the params take %d bytes for each of %d times, and at most %d bytes are allowed in all: ask for a shorter period",
 			size, len(job.Times), model.MaxBackfillParamBytes)
 	}
-	return a.queueBackfills(w, r, req, []*report.PastTimes{job})
+	return a.queueBackfills(w, r, req, plan)
 }
 
 // giveParams checks the parameters in the request's body against the job and the caller, and adds them to the command.
@@ -152,12 +151,9 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 }
 
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.
-func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*report.PastTimes) error {
-	if cmd := &req.command; !cmd.Again || cmd.Undone || cmd.Failed {
-		for _, j := range jobs {
-			req.state.LeaveOutFullLoads(j, cmp.Or(cmd.Given, &model.BackfillParams{}).Params)
-		}
-	}
+func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, plan *report.MakeUps) error {
+	jobs := plan.Jobs
+	req.answer.Times, req.answer.Undecided = plan.Listed, plan.Undecided
 	queued := map[model.JobKey]int{}
 	for _, batch := range batchesOf(jobs) {
 		req.command.Jobs = batch

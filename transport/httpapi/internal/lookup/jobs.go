@@ -58,7 +58,7 @@ func addRun(row *api.Job, run *model.Run, now model.Time) {
 	if run.Overdue(now) {
 		row.Waiting++
 	}
-	outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
+	outdated := run.State == model.RunSucceeded && row.Stats != nil && row.Stats.FailedFor != 0 && (run.Recency() < row.Stats.FailedFor || !run.DidRegularWork())
 	if run.State.Ended() && !outdated && (row.LastEnded == nil || endedAfter(run, row.LastEnded)) {
 		row.LastEnded = run
 	}

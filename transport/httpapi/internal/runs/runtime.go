@@ -1,6 +1,9 @@
 package runs
 
 import (
+	"strings"
+	"time"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
@@ -20,6 +23,9 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 		return respond.BadRequest("time: %s", err)
 	}
 	cmd.Time = cmd.Time.WholeSeconds()
+	if day, err := time.Parse(time.DateOnly, strings.TrimSpace(req.runTime)); err == nil {
+		req.dayEnd, _ = expr.TimeInJob(spec, day.AddDate(0, 0, 1).Format(time.DateOnly), cmd.At, input.Past) // the zone is known to be valid
+	}
 	if cmd.NotBefore, err = expr.TimeInJob(spec, req.startAt, cmd.At, input.Future); err != nil {
 		return respond.BadRequest("at: %s", err)
 	}

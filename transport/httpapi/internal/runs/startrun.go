@@ -50,6 +50,8 @@ type runRequest struct {
 	fsm.StartRun
 	// runTime and startAt are the fields time and at of the request. Their meaning depends on the job's time zone.
 	runTime, startAt string
+	// dayEnd is the end of the day, if runTime is a date.
+	dayEnd model.Time
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -121,7 +123,9 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 			return "", 0, err
 		}
 		if cmd.Time != 0 {
-			cmd.Moved = a.Lookup.State(v).Moved(key, cmd.Time)
+			if err := a.Lookup.State(v).SetTimeOfRun(cmd, request.dayEnd); err != nil {
+				return "", 0, err
+			}
 		}
 		if cmd.RetryOf != "" {
 			cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))

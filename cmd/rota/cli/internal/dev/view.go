@@ -159,7 +159,7 @@ func (m *overview) runTable(now time.Time, limit int) *render.Table {
 		}
 		shown++
 		t.Add(render.Text(row.instant().Time().In(now.Location()).Format(clock)), render.Text(r.JobKey().String()),
-			render.State(r.State), render.Text(row.node), render.Text(row.late()),
+			render.State(r.ShownState()), render.Text(row.node), render.Text(row.late()),
 			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)), render.Text(r.ID), render.Text(r.Reason))
 	}
 	return t

@@ -127,7 +127,7 @@ func endCell(job *api.Job) render.Cell {
 	if run == nil {
 		return render.Text("")
 	}
-	cell := render.State(run.State)
+	cell := render.State(run.ShownState())
 	if failedInRow(job) > 0 && run.State == model.RunSucceeded { // the failed run of another group has left memory
 		return render.Cell{Text: "failing", Style: render.StateStyle(model.RunFailed)}
 	}

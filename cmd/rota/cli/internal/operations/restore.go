@@ -29,8 +29,7 @@ the archive of a running cluster from one of its backups, and changes nothing el
 Runs that were active when the backup was made end as cancelled, and pending notifications are
 not sent. Scheduled times since the backup are skipped with the reason "restored", because
 they may have run. With --catch-up, each job's misfire policy decides instead. Times that
-backfill or heal had queued are cancelled. "rota backfill --again" requests them again,
-together with the finished times of its period.
+backfill or heal had queued are cancelled. "rota heal --undone --since TIME" lists them.
 
 The restore is refused if the cluster has jobs. --force replaces those jobs and all their
 history. Drain the cluster's nodes first, so that nothing is running on them. Both the
@@ -139,12 +138,11 @@ func pausesNote(r *model.RestoreResult) (text string) {
 // queuedTimesNote explains what a restore has done to the queues of backfill and heal. The response does not say
 // whether the backup had any queued times.
 func queuedTimesNote(opt model.RestoreOptions) string {
-	const again = "rota backfill JOB --again --from TIME --to TIME, which also repeats the finished times of that period. " +
-		"First check whether they ran after the backup was made"
 	if opt.NoHistory {
-		return "Any times that backfill or heal had queued are dropped: request them again with " + again + "."
+		return "Any times that backfill or heal had queued are dropped. First check whether they ran after the backup was made, " +
+			"then request them again with rota backfill JOB --again --from TIME --to TIME."
 	}
-	return "Any times that backfill or heal had queued are cancelled: list them with rota backfill JOB, and request them again with " + again + "."
+	return "Any times that backfill or heal had queued are cancelled. To list the work that is not done: rota heal --undone --since TIME."
 }
 
 // madeByCluster reports whether a backup is known to come from the cluster that the client talks to.

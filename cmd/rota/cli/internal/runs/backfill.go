@@ -21,14 +21,14 @@ const queueHelp = `
 
 The times are queued in the cluster, oldest first. Each run uses the job's current version and
 receives its scheduled time in ROTA_SCHEDULED_AT. Unless the job allows overlap, such a run
-waits for the job's active runs, and counts as an active run for the times that come due in the
-meantime. Pausing the job also pauses its queue.`
+waits for the job's active runs. A time that falls due meanwhile waits for it, and goes before
+the rest of the queue. Pausing the job also pauses its queue.`
 
 func backfillFlags(a *app.App, cmd *cobra.Command, options *api.BackfillOptions) {
 	cliflag.Period(a, cmd, &options.Period, input.Past)
 	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, "number of times of one job to run at once; more than 1 requires overlap = \"allow\"")
 	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "show the times that would run, and change nothing")
-	cmd.Flags().Bool("wait", false, "wait until all times have run; exit with 1 if the latest run of any time did not succeed")
+	cmd.Flags().Bool("wait", false, "wait until all times have run, including those already queued; exit with 1 if any is not done")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
 			return app.Usagef(cmd, "--parallel %d: must be between 1 and %d", options.Parallel, model.MaxParallel)
@@ -48,10 +48,12 @@ func backfillCommand(a *app.App) *cobra.Command {
 before the job or its schedule existed. Times that not_before, not_after, a blackout or only_on
 excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
---failed runs only the times whose latest run failed, even if that run is no longer kept. It
-does not require --from.
+--failed makes up only the times whose latest run failed, as heal does with --undone, and does
+not require --from. With --again, each of them gets a new run that repeats every task. For one
+run, use "rota retry"; for a time at which the job was not due, use "rota run --time".
 
 --param sets a parameter for each run of this request. Other parameters keep their defaults.
+With other values than the regular ones, the runs are side runs and do not count for their times.
 
 Without flags, the command lists the times that heal and backfill have requested, with their
 states.` + queueHelp,
@@ -73,14 +75,12 @@ states.` + queueHelp,
 				return cancelBackfills(a, cmd, client, key)
 			case cancel || options.From == "" && !failed:
 				return app.Usagef(cmd, "specify --from or --failed, or use --cancel without other flags")
-			case failed && again:
-				return app.Usagef(cmd, "--again repeats every time, and --failed only the failed times: use only one of them")
 			}
 			return backfill(a, cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed}, params)
 		}),
 	}
 	backfillFlags(a, cmd, &options)
-	cmd.Flags().BoolVar(&again, "again", false, "also run times that already have a run")
+	cmd.Flags().BoolVar(&again, "again", false, "also run times that already have a run; with --failed, start new runs instead of resuming")
 	cmd.Flags().BoolVar(&failed, "failed", false, "run only the times whose latest run failed")
 	cmd.Flags().StringArrayVar(&params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "remove the job's queued times, including the times that heal queued")
@@ -99,7 +99,7 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 		return withParamAdvice(err)
 	}
 	if request.Failed {
-		err = finishBackfill(a, cmd, client, &done, "another request has just queued them")
+		err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the reason is given below")
 		adviseUndone(a, cmd, api.Selection{Namespace: key.Namespace, Job: key.Name}, done.NotIncluded)
 		return err
 	}
@@ -122,6 +122,9 @@ func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *ap
 	}
 	if err := waitForQueue(cmd, client, done); err != nil {
 		return err
+	}
+	if done.Undecided > 0 {
+		return fmt.Errorf("%s left out and still not done", render.Count(done.Undecided, "time"))
 	}
 	if done.Queued > 0 {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", render.Count(done.Queued, "run"))

@@ -28,23 +28,18 @@ type queueState struct {
 }
 
 // droppedSince counts the times that have left the queue without a new run. A time that had run before keeps its row,
-// with the earlier run.
+// with the earlier run. If that run is resumed or retried, its end changes.
 func (s *queueState) droppedSince(before *queueState) (dropped int) {
 	for t, was := range before.times {
 		now := s.times[t]
 		if !was.Queued {
 			continue
 		}
-		if now == nil || !now.Queued && now.RunID == was.RunID && !retrySucceeded(was, now) {
+		if now == nil || !now.Queued && now.RunID == was.RunID && now.Result == was.Result && now.EndedAt == was.EndedAt {
 			dropped++
 		}
 	}
 	return dropped
-}
-
-// retrySucceeded reports whether the earlier run of a time, which had not succeeded, has been retried with success.
-func retrySucceeded(was, now *model.Backfill) bool {
-	return was.Result.Ended() && was.Result != model.RunSucceeded && now.Result == model.RunSucceeded
 }
 
 // waitForQueue waits until all times of a backfill or a heal have run. It returns an error if the latest run of any time
@@ -79,7 +74,7 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 		}
 	}
 	if dropped > 0 {
-		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
+		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was changed or deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
 	}
 	if failed > 0 {
 		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results`, render.Count(failed, "run"))

@@ -23,17 +23,20 @@ nothing twice.
 
 After an incident, use --undone. It selects the times that have failed, were cancelled or were
 missed, and leaves out intended skips such as pauses. It only lists them until you add --yes.
-Each time gets a new run, which also repeats the tasks that had succeeded.`
+If a part of a time's run has succeeded, that run is resumed with the job's current version, so
+that nothing is done twice. A time for which this is unsafe is listed and left out; --again gives
+each time a new run instead.
+
+For a run without a time in the ledger, use "rota retry". For times before the job existed, or
+to repeat times that have succeeded, use "rota backfill".`
 
 // maxListedTimes is the number of undone times that a preview prints.
 const maxListedTimes = 50
 
 // healFlags holds the flags of "rota heal".
 type healFlags struct {
-	api.BackfillOptions
-	reasons     []string
-	undone, yes bool
-	node        string
+	api.HealRequest
+	yes bool
 }
 
 func healCommand(a *app.App) *cobra.Command {
@@ -53,15 +56,16 @@ func healCommand(a *app.App) *cobra.Command {
 		if err := flags.check(cmd, args); err != nil {
 			return err
 		}
-		if flags.undone {
+		if flags.Undone {
 			return healUndone(a, cmd, client, selection(args), &flags)
 		}
 		return healSkipped(a, cmd, client, selection(args), &flags)
 	})
 	backfillFlags(a, cmd, &flags.BackfillOptions)
-	cmd.Flags().StringSliceVar(&flags.reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
-	cmd.Flags().BoolVar(&flags.undone, "undone", false, "select the failed, cancelled and missed times, and list them")
-	cmd.Flags().StringVar(&flags.node, "node", "", "with --undone, only times that failed on `NODE`, were stopped there, or were waiting for it")
+	cmd.Flags().StringSliceVar(&flags.Reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
+	cmd.Flags().BoolVar(&flags.Undone, "undone", false, "select the failed, cancelled and missed times, and list them")
+	cmd.Flags().StringVar(&flags.Node, "node", "", "with --undone, only times that failed on `NODE`, were stopped there, or were waiting for it")
+	cmd.Flags().BoolVar(&flags.Again, "again", false, "give each time a new run, even if that repeats work that has succeeded")
 	cmd.Flags().BoolVar(&flags.yes, "yes", false, "with --undone, run the times instead of listing them")
 	return cmd
 }
@@ -73,15 +77,15 @@ func (f *healFlags) check(cmd *cobra.Command, args []string) error {
 		return app.Usagef(cmd, "specify the start of the period with --from or --since")
 	case slices.Contains(args, ""):
 		return app.Usagef(cmd, "JOB must not be empty")
-	case given("reason") && strings.Join(f.reasons, "") == "":
+	case given("reason") && strings.Join(f.Reasons, "") == "":
 		return app.Usagef(cmd, "--reason must not be empty")
-	case given("node") && f.node == "":
+	case given("node") && f.Node == "":
 		return app.Usagef(cmd, "--node must not be empty")
-	case f.undone && given("reason"):
+	case f.Undone && given("reason"):
 		return app.Usagef(cmd, "--undone selects the failed, cancelled and missed times, and --reason selects skipped times: use only one of them")
-	case !f.undone && (given("node") || f.yes):
+	case !f.Undone && (given("node") || f.yes):
 		return app.Usagef(cmd, "--node and --yes require --undone")
-	case f.undone && given("wait") && !f.yes && !f.DryRun:
+	case f.Undone && given("wait") && !f.yes && !f.DryRun:
 		return app.Usagef(cmd, "without --yes, --undone only lists the times, so there is nothing to wait for")
 	}
 	return nil
@@ -89,13 +93,13 @@ func (f *healFlags) check(cmd *cobra.Command, args []string) error {
 
 func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {
 	_, stop := app.StartProgress(cmd, "Queueing the skipped times")
-	done, err := client.Heal(cmd.Context(), s, flags.reasons, flags.BackfillOptions)
+	done, err := client.HealWith(cmd.Context(), s, flags.HealRequest)
 	stop()
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
-	if err == nil && done.Queued+done.LeftOut == 0 && len(flags.reasons) == 0 && !a.JSON() {
+	err = finishBackfill(a, cmd, client, &done, "they are done or already requested, or the reason is given below")
+	if err == nil && done.Queued+done.LeftOut == 0 && len(flags.Reasons) == 0 && !a.JSON() {
 		fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
 	}
 	adviseUndone(a, cmd, s, done.NotIncluded)
@@ -103,15 +107,15 @@ func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selec
 }
 
 func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {
-	options := flags.BackfillOptions
+	options := flags.HealRequest
 	options.DryRun = options.DryRun || !flags.yes
 	_, stop := app.StartProgress(cmd, "Finding the undone times")
-	done, err := client.HealUndone(cmd.Context(), s, flags.node, options)
+	done, err := client.HealWith(cmd.Context(), s, options)
 	stop()
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the NOTE column gives the reason")
+	err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the reason is given below")
 	if a.JSON() {
 		return err
 	}
@@ -156,32 +160,46 @@ func selectionFlags(s api.Selection) string {
 	return input.ShellWords(words...)
 }
 
-// writeUndoneTimes lists the first times of a heal with --undone, and warns of the work that new runs would repeat.
+// writeUndoneTimes lists the first times of a preview, and the times that are left out until a person decides about them.
 func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
-	if len(done.Times) == 0 || !done.DryRun {
+	undecided := done.Times[:min(len(done.Times), done.Undecided)]
+	if taken := done.Times[len(undecided):]; len(taken) > 0 && done.DryRun {
+		writeTakenTimes(a, w, taken, done.Queued)
+	}
+	if len(undecided) == 0 {
 		return
 	}
-	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "TIME"}, {Title: "STATE"}, {Title: "CAUSE", Flexible: true}}}
-	listed := done.Times[:min(len(done.Times), maxListedTimes)]
+	fmt.Fprintf(w, "\nNot done, and left out until you decide what may run again: %s.\n", render.Count(done.Undecided, "time"))
+	for _, u := range undecided[:min(len(undecided), maxListedTimes)] {
+		fmt.Fprintf(w, "  %s for %s: %s\n", u.JobKey, a.FormatTime(u.Time), render.Clean(u.LeftOut))
+		if u.Fix != "" {
+			fmt.Fprintf(w, "    To continue: %s\n", render.Clean(u.Fix))
+		}
+	}
+	writeUnlisted(w, done.Undecided-min(len(undecided), maxListedTimes))
+	fmt.Fprintln(w, "To give these times new runs, which repeat all their work, add --again.")
+}
+
+func writeTakenTimes(a *app.App, w *app.Output, times []api.UndoneTime, total int) {
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "TIME"}, {Title: "STATE"}, {Title: "ACTION"}, {Title: "CAUSE", Flexible: true}}}
+	listed := times[:min(len(times), maxListedTimes)]
 	for _, u := range listed {
-		t.Add(render.Text(u.String()), render.TimeCell(u.Time, a.Now()), render.State(u.State), render.Text(u.Cause.String()))
+		action := "new run"
+		if u.Resumes {
+			action = "resume"
+		}
+		t.Add(render.Text(u.String()), render.TimeCell(u.Time, a.Now()), render.State(u.State), render.Text(action), render.Text(u.Cause.String()))
 	}
 	fmt.Fprintln(w)
 	w.Table(t)
-	if more := done.Queued - len(listed); more > 0 {
-		fmt.Fprintf(w, "%d more are not listed; -o json lists up to %d.\n", more, api.MaxUndoneTimes)
+	writeUnlisted(w, total-len(listed))
+	if i := slices.IndexFunc(times, func(u api.UndoneTime) bool { return u.MayHaveRun }); i >= 0 {
+		fmt.Fprintf(w, "\nRuns that were lost with their node, such as %s, may have done their work. Check that, or wait until the node has returned.\n", times[i].RunID)
 	}
-	if i := slices.IndexFunc(done.Times, func(u api.UndoneTime) bool { return u.MayHaveRun }); i >= 0 {
-		fmt.Fprintf(w, "\nRuns that were lost with their node, such as %s, may have done their work. Check that, or wait until the node has returned.\n", done.Times[i].RunID)
-	}
-	partial := slices.DeleteFunc(slices.Clone(done.Times), func(u api.UndoneTime) bool { return u.Succeeded == 0 })
-	if len(partial) > 0 {
-		fmt.Fprintln(w, "\nA new run repeats the tasks and shards that have succeeded. To keep their results, first retry these runs:")
-	}
-	for _, u := range partial[:min(len(partial), maxListedTimes)] {
-		fmt.Fprintf(w, "  rota retry %s    # %s for %s: %d succeeded\n", u.RunID, u.JobKey, a.FormatTime(u.Time), u.Succeeded)
-	}
-	if more := len(partial) - maxListedTimes; more > 0 {
-		fmt.Fprintf(w, "  and %d more\n", more)
+}
+
+func writeUnlisted(w *app.Output, count int) {
+	if count > 0 {
+		fmt.Fprintf(w, "%d more are not listed; -o json lists up to %d.\n", count, api.MaxUndoneTimes)
 	}
 }

@@ -51,7 +51,10 @@ for that time.
 
 A retry is refused while another run of the job is active, unless the overlap policy
 is "allow". --dry-run does not check this. With --latest, the overlap policy applies as it
-does to any new run.`
+does to any new run.
+
+To make up all failed and missed times of a period, use "rota heal --undone --since TIME". To repeat times
+that have succeeded, use "rota backfill --again" or "rota run --time".`
 
 // retryOptions are the flags of rota retry.
 type retryOptions struct {

@@ -38,8 +38,12 @@ when the run ends, and fails if the run fails. --follow also prints the run's ou
 --idempotency-key, repeating the command returns the same run.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
-is in the job's time zone. The run does not count as the run of a scheduled time; use "rota
-backfill" for that.
+is in the job's time zone. If the job was due then, or once on that date, the run gets the params
+of that time and counts for it. It runs every task. To make up failed times without repeating
+what has succeeded, use "rota heal --undone --since TIME"; for a range of times, use "rota backfill".
+
+If --param changes the params of a job that starts by itself, the run is a side run: it starts
+no follower, satisfies no wait, and does not count for the job's regular work.
 
 --at and --in delay the run by up to 366 days. For --at, a time without an offset is in the zone
 of --tz. Until it starts, the run is pending and affects no other run. "rota runs" lists it, and
@@ -62,6 +66,9 @@ it.`,
 			if err != nil {
 				return withParamAdvice(err)
 			}
+			if !o.quiet && !a.JSON() {
+				noteWhatCounts(a, cmd, &run.Run)
+			}
 			return sayStarted(a, cmd, client, &run, o, "started")
 		}),
 	}
@@ -74,6 +81,15 @@ it.`,
 	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this duration, such as 90m")
 	o.watchFlags(cmd)
 	return cmd
+}
+
+// noteWhatCounts says if a new run is a side run, or counts for a past time.
+func noteWhatCounts(a *app.App, cmd *cobra.Command, run *model.Run) {
+	if run.Side {
+		fmt.Fprintln(cmd.ErrOrStderr(), "This is a side run, because its params differ from the regular ones. It starts no follower, and does not count for the job's regular work.")
+	} else if run.For != 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "This run counts for the job's time %s.\n", a.FormatTime(run.For))
+	}
 }
 
 // runTimes are the flags --time, --at and --in.
@@ -268,7 +284,7 @@ func untilEnd(a *app.App, cmd *cobra.Command, client *api.Client, id string, o r
 // endSentence reports how a run has ended. It omits the duration of a retried run, which would include the wait for
 // the retry.
 func endSentence(run *model.Run) string {
-	text := fmt.Sprintf("Run %s of %s: %s", run.ID, run.JobKey(), run.State)
+	text := fmt.Sprintf("Run %s of %s: %s", run.ID, run.JobKey(), run.ShownState())
 	if run.StartedAt != 0 && run.EndedAt != 0 && run.Retries == 0 {
 		text += " in " + render.Took(run.ActiveFrom(), run.EndedAt, time.Time{})
 	}

@@ -103,7 +103,7 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 	}}
 	for i := range runs {
 		r := &runs[i]
-		t.Add(render.RunID(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
+		t.Add(render.RunID(r.ID), render.Text(r.JobKey().String()), render.State(r.ShownState()), render.Text(r.Trigger),
 			render.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)),
 			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(fmt.Sprint(r.Version)), render.Text(r.StartedBy),
@@ -118,6 +118,9 @@ func runReason(r *model.Run, zone *time.Location) string {
 	reason := cmp.Or(describe.Cause(r.Failure, r.Cause, r.StartedAt), r.Reason)
 	if r.ErrorLine != "" {
 		reason += ": " + r.ErrorLine
+	}
+	if r.Side {
+		reason = strings.TrimSuffix("side run; "+reason, "; ")
 	}
 	if r.For == 0 {
 		return reason

@@ -99,7 +99,7 @@ func (s *runStatus) writeHead(out *app.Output) {
 	}
 	line("Run", r.ID)
 	line("Job", fmt.Sprintf("%s, version %d", r.JobKey(), r.Version))
-	state := render.Paint(string(r.State), render.StateStyle(r.State), s.screen.Color)
+	state := render.Paint(r.ShownState(), render.StateStyle(r.ShownState()), s.screen.Color)
 	if r.Cancelling && !r.State.Ended() {
 		state += ", being stopped"
 	} else if r.Stopping() && !r.State.Ended() {
@@ -107,6 +107,9 @@ func (s *runStatus) writeHead(out *app.Output) {
 	}
 	if reason := s.runReason(); reason != "" {
 		state += ": " + render.Clean(reason)
+	}
+	if r.Side {
+		state += " (side run)"
 	}
 	line("State", state)
 	line("Failed", render.Clean(failedShardsText(s.run)))

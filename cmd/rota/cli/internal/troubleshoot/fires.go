@@ -85,12 +85,14 @@ func fireResult(f *model.Fire) render.Cell {
 	switch {
 	case f.HealedBy == "" && f.MayHaveRun():
 		return render.Cell{Text: "may have run", Style: render.Warn}
-	case f.HealedBy == "":
+	case f.Result == model.RunSucceeded && f.NoWork:
+		return render.State(model.OutcomeSkipped)
+	case f.HealedBy == "" || f.Result == model.RunSucceeded:
 		return render.State(f.Result)
 	case f.Until > f.ScheduledAt:
 		return render.Text(fmt.Sprintf("%d healed", f.Healed))
 	case f.HealResult == "":
 		return render.Cell{Text: "healing", Style: render.Busy}
 	}
-	return render.Cell{Text: "heal " + string(f.HealResult), Style: render.StateStyle(f.HealResult)}
+	return render.Cell{Text: strings.TrimPrefix(string(f.Result)+", heal ", ", ") + string(f.HealResult), Style: render.StateStyle(f.HealResult)}
 }

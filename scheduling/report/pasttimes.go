@@ -1,0 +1,131 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
+)
+
+// pastState is a state that also has what the archive knows about some past times, so that heal, backfill and "rota why"
+// apply the same rule to the times that have left memory.
+type pastState struct {
+	*State
+	// memory is the state as Apply sees it.
+	memory *State
+	// truncated is set if the archive has more records than were read.
+	truncated bool
+	// knowsRestore caches for each job whether the archive has the runs that a restore has replaced.
+	knowsRestore map[model.JobKey]bool
+}
+
+// requestTriggers are those of the runs whose results are recorded only in the requests for their times.
+var requestTriggers = []string{model.TriggerHeal, model.TriggerBackfill, model.TriggerManual, model.TriggerDelayed}
+
+// withPastTimes reads at most limit archived rows that match a query, and as many runs that may have done their work.
+func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
+	p := &pastState{State: s, memory: cmp.Or(s.withoutRecords, s), knowsRestore: map[model.JobKey]bool{}}
+	if s.archived() == nil {
+		return p
+	}
+	rows := s.archived().Fires(s.archivedJobs(q.Jobs, q.From, firesLeftUntil), &q, 0, limit+1)
+	p.truncated = len(rows) > limit
+	affected := map[model.JobKey]bool{}
+	var runs []*model.Run
+	for _, f := range rows {
+		if !affected[f.JobKey()] { // a run may have been retried after its row had left memory
+			affected[f.JobKey()] = true
+			runs = slices.AppendSeq(runs, s.Runs(f.JobKey()))
+		}
+	}
+	forgetful := slices.DeleteFunc(s.archivedJobs(q.Jobs, q.From, requestsLeftUntil), func(key model.JobKey) bool {
+		return s.Stats(key) == nil || s.Stats(key).BackfillsRemovedUntil == 0
+	})
+	runs = append(runs, p.readRuns(s.archived(), forgetful, model.Range{From: q.From}, requestTriggers, limit)...)
+	if losses := s.losses(); losses.RestoredAt != 0 && losses.RestoredAt >= q.From {
+		for f := range s.Catalog().Fires(q) {
+			affected[f.Row().JobKey()] = true
+		}
+		ended := model.Range{From: max(q.From, losses.RestoredFrom), To: losses.RestoredAt + 1}
+		runs = append(runs, p.readRuns(s.archived().WithReplaced(), slices.Collect(maps.Keys(affected)), ended, nil, limit)...)
+	}
+	if len(rows)+len(runs) > 0 {
+		p.State = s.withView(fsm.WithPastTimes(s.View, rows, runs))
+	}
+	return p
+}
+
+func requestsLeftUntil(j *catalog.Job) model.Time {
+	return cmp.Or(j.Stats, &model.JobStats{}).BackfillsRemovedUntil
+}
+
+// readRuns returns at most limit archived runs that have ended in a range. An empty list of triggers stands for all.
+func (p *pastState) readRuns(reader *archive.Reader, jobs []model.JobKey, ended model.Range, triggers []string, limit int) (runs []*model.Run) {
+	var entries []archive.Entry
+	reader.ScanRuns(jobs, model.Range{}, ended, triggers, func(e *archive.Entry) bool {
+		entries = append(entries, e.Clone())
+		return len(entries) <= limit
+	})
+	p.truncated = p.truncated || len(entries) > limit
+	for _, record := range reader.Load(entries, false) {
+		if record.Run != nil {
+			runs = append(runs, record.Run)
+		}
+	}
+	return runs
+}
+
+// isArchived reports whether only the archive has the latest run of a time. request is from the extended state, or nil.
+func (p *pastState) isArchived(request *model.Backfill) bool {
+	return request != nil && request != p.memory.Backfill(request.JobKey(), request.Time)
+}
+
+// verdictFor returns [fsm.BackfillTime.Archived] for a time that is not done.
+func (p *pastState) verdictFor(t undoneTime) *model.Fire {
+	if !p.isArchived(t.request) && (t.row == nil || p.memory.Fire(t.job, t.row.ScheduledAt) != nil) {
+		return nil
+	}
+	row := *cmp.Or(t.row, &model.Fire{})
+	if latest := fsm.LatestRun(t.row, t.request); p.isArchived(t.request) {
+		row = model.Fire{
+			Namespace: t.job.Namespace, Job: t.job.Name, ScheduledAt: t.Time, Version: row.Version, Upstream: row.Upstream,
+			Outcome: model.OutcomeRan, RunID: latest.RunID, Result: model.RunFailed, EndedAt: latest.EndedAt, NoWork: latest.NoWork,
+		}
+	}
+	return &row
+}
+
+// whyUnknown explains why rota cannot tell whether a time has been done since its last record. It returns "" if it can.
+func (p *pastState) whyUnknown(t undoneTime) string {
+	j := p.Catalog().Job(t.job)
+	latest := fsm.LatestRun(t.row, t.request)
+	if p.restoredAt(j, model.Range{From: t.Time}) > latest.EndedAt || t.row.MayHaveRun() && latest.RunID == "" {
+		if _, cached := p.knowsRestore[t.job]; !cached {
+			p.knowsRestore[t.job] = p.archiveHasReplacedRuns(selectorOf(t.job))
+		}
+		if !p.knowsRestore[t.job] {
+			return "it may have run between a backup and its restore, and the archive lacks that period"
+		}
+	}
+	if t.Archived == nil || requestsLeftUntil(j) < t.Time {
+		return ""
+	}
+	if lost, _ := p.lostUntil(j); lost >= t.Time {
+		return fmt.Sprintf("it may have been made up, and the archive lacks runs up to %s", min(lost, p.Now).Seconds())
+	}
+	return ""
+}
+
+// noteMissingRows adds a note to the jobs for which rows that match a query are neither in memory nor in the archive.
+func (p *pastState) noteMissingRows(plan pastTimesByJob, q catalog.FireQuery) {
+	for j := range p.Catalog().Jobs(q.Jobs, model.JobKey{}) {
+		if until := p.firesRemovedUntil(j, &q); j.Row != nil && until != 0 && until >= q.From {
+			plan.of(j.Key).Note = "the history lacks outcomes up to " + until.Seconds() + `, so earlier times may be missing: see "rota backfill --again"`
+		}
+	}
+}
