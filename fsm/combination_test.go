@@ -19,7 +19,7 @@ type mixer struct {
 	// before has the active runs as they were before the current step.
 	before map[string]*model.Run
 	// newestFailure is the time of the newest run that has failed since the job last recovered.
-	newestFailure model.Time
+	newestFailure map[string]model.Time // by group
 	notified      uint64
 }
 
@@ -157,7 +157,7 @@ func (m *mixer) disturb() {
 	default:
 		return
 	}
-	m.newestFailure = 0
+	clear(m.newestFailure)
 }
 
 func (m *mixer) liveShards() []*model.Shard {
@@ -275,12 +275,6 @@ func (m *mixer) checkAccepted(step string, was, now *model.Run) {
 	}
 }
 
-// hasSuccessSince reports whether a run for a time or a later one has succeeded. If that run has skipped the task that
-// failed earlier, the earlier time recovers last.
-func (m *mixer) hasSuccessSince(t model.Time) bool {
-	return slices.ContainsFunc(slices.Collect(m.view().Runs(key("j"))), func(r *model.Run) bool { return r.State == model.RunSucceeded && r.WorkTime() >= t })
-}
-
 // checkRecovered verifies that the event recovered follows only a success that is at least as new as the failures.
 func (m *mixer) checkRecovered() {
 	for n := range m.view().Notifications(m.notified) {
@@ -288,11 +282,11 @@ func (m *mixer) checkRecovered() {
 		switch m.notified = n.Seq; {
 		case run == nil || n.Job != "j":
 		case n.Name == model.EventFailure:
-			m.newestFailure = max(m.newestFailure, min(run.WorkTime(), run.EndedAt))
-		case n.Name == model.EventRecovered && run.WorkTime() < m.newestFailure && !m.hasSuccessSince(m.newestFailure):
-			m.t.Errorf("run %s for %s has recovered from a failure for %s", run.ID, run.WorkTime(), m.newestFailure)
+			m.newestFailure[n.GroupID()] = max(m.newestFailure[n.GroupID()], min(run.WorkTime(), run.EndedAt))
+		case n.Name == model.EventRecovered && run.WorkTime() < m.newestFailure[n.GroupID()]:
+			m.t.Errorf("run %s for %s has recovered from a failure for %s", run.ID, run.WorkTime(), m.newestFailure[n.GroupID()])
 		case n.Name == model.EventRecovered:
-			m.newestFailure = 0
+			m.newestFailure[n.GroupID()] = 0
 		}
 	}
 }
@@ -352,7 +346,7 @@ func TestFeaturesInCombination(t *testing.T) {
 	}
 	for seed := range seeds {
 		l := newOriginLab(t, model.OverlapPolicies()[seed%4], []string{model.AfterSameDay, ""}[seed/4%2])
-		m := &mixer{originLab: l, rng: rand.New(rand.NewPCG(uint64(seed), 2)), before: map[string]*model.Run{}}
+		m := &mixer{originLab: l, rng: rand.New(rand.NewPCG(uint64(seed), 2)), before: map[string]*model.Run{}, newestFailure: map[string]model.Time{}}
 		m.spec.Tasks = []model.Task{task("a"), task("b"), ifStopped(task("c", "a"), model.RunIfAllDone)}[:1+seed/8%2*2]
 		m.spec.History.Runs, m.spec.Labels = 1000, map[string]string{"bound": "yes"}
 		m.addControls(seed)
