@@ -79,3 +79,15 @@ func HasFailed(v *View, row *model.Fire, b *model.Backfill, withSide bool) bool 
 	}
 	return UndoneAs(v, row, b) == model.UndoneFailed
 }
+
+// Supersedes is [LatestRun] for runs that are in memory, and need no row in the ledger. It reports whether r decides about
+// its run.time in place of older, which was created before r and may be nil. An active run decides before an ended one.
+func Supersedes(r, older *model.Run) bool {
+	switch {
+	case r.Side || r.NeverRan() || r.Premature:
+		return false
+	case older == nil || !r.State.Ended():
+		return true
+	}
+	return older.State.Ended() && (r.EndedAt >= older.EndedAt || r.CreateIndex > older.ModifyIndex)
+}

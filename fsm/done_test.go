@@ -373,3 +373,14 @@ func TestAHealResumesACalledRun(t *testing.T) {
 		t.Errorf("the plan is %+v", m)
 	}
 }
+
+func TestAWaitUsesTheRunThatHasEndedLast(t *testing.T) {
+	l := doneLab(t, process("main"))
+	first := l.night(map[string]int{"main": 1})
+	l.byHand(forTimeOf(first, StartRun{}), map[string]int{"main": 1})
+	l.took(l.retry(first.ID, 1))
+	l.play(first.ID, nil)
+	if got := l.view().RunFor(key("a"), first.RunTime()); got.ID != first.ID {
+		t.Errorf("a wait would use run %s, which is %s", got.ID, got.State)
+	}
+}

@@ -236,14 +236,14 @@ func (v *View) WaitCause(s *model.Shard) *model.Cause {
 	return cause
 }
 
-// RunFor returns the newest kept run of a job that has the given run.time, or nil. It may visit all of the job's runs.
-func (v *View) RunFor(job model.JobKey, t model.Time) *model.Run {
-	for r := range v.RunsBack(job) {
-		if r.RunTime() == t && !r.NeverRan() && !r.Side {
-			return r
+// RunFor returns the kept run of a job that decides about a run.time, or nil. It visits all of the job's runs.
+func (v *View) RunFor(job model.JobKey, t model.Time) (deciding *model.Run) {
+	for r := range v.Runs(job) {
+		if r.RunTime() == t && Supersedes(r, deciding) {
+			deciding = r
 		}
 	}
-	return nil
+	return deciding
 }
 
 // causeOfFailedWait returns why a shard has failed whose last attempt was on no node.

@@ -17,7 +17,7 @@ type jobFollower struct {
 	view      *fsm.View
 	schedules *schedules
 	rules     *placement.RuleBook
-	// runs caches the newest run of each awaited job for each run.time.
+	// runs caches the deciding run of each awaited job for each run.time.
 	runs map[model.JobKey]map[model.Time]*model.Run
 	// busy lists the jobs that cannot take another child.
 	busy []*model.Job
@@ -81,7 +81,9 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	fireTimes := make([]model.Time, len(spec.Schedules))
 	for i := range spec.Schedules {
 		fireTimes[i] = w.Time.Add(model.Duration(cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)))
-		switch b := v.Backfill(job.Key(), fireTimes[i]).Counted(); {
+	}
+	for _, t := range append(fireTimes, w.Time) { // a follower's times have no jitter
+		switch b := v.Backfill(job.Key(), t).Counted(); {
 		case b == nil || !b.Queued:
 		case spec.Exclusive() && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return r.Job == job.Name }):
 			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run or its caller, because the job does not allow overlap: "+
@@ -96,14 +98,17 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	if awaited.BeforeStart(spec, w.Time) {
 		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), job.Name)
 	}
+	if d := f.awaitLedger(s, job.Key(), w.Time, false); d != nil && len(spec.After) > 0 {
+		return d
+	}
 	return f.awaitSchedules(s, job, spec, fireTimes)
 }
 
 func (f *jobFollower) runFor(job model.JobKey, t model.Time) *model.Run {
 	if f.runs[job] == nil {
 		f.runs[job] = map[model.Time]*model.Run{}
-		for r := range f.view.Runs(job) { // the newest comes last
-			if !r.NeverRan() && !r.Premature && !r.Side {
+		for r := range f.view.Runs(job) {
+			if fsm.Supersedes(r, f.runs[job][r.RunTime()]) {
 				f.runs[job][r.RunTime()] = r
 			}
 		}

@@ -1,0 +1,55 @@
+package main
+
+// doneMutants break the rule that decides when work is done, and the way in which it is made up.
+var doneMutants = []mutant{
+	{
+		name: "side-run-counts", promise: "P14", breaks: "a run with other params counts for the regular work",
+		edits: []edit{{"fsm/done_run.go", "return !matches(due)", "return !matches(due) && false"}},
+		test:  "TestASideRunChangesNothingForTheRegularWork", in: "./fsm",
+	},
+	{
+		name: "run-by-hand-not-counted", promise: "P11", breaks: "a run that was given a past time does not count for it",
+		edits: []edit{{"fsm/run_start.go", "} else if run.For != 0 {", "} else if false {"}},
+		test:  "TestARunByHandCountsForItsTime", in: "./fsm",
+	},
+	{
+		name: "idle-run-works", promise: "P14", breaks: "a run that has skipped all tasks starts followers",
+		edits: []edit{{"fsm/run.go", "model.RunSucceeded, c.isIdle(&r)", "model.RunSucceeded, false"}},
+		test:  "TestAnIdleRunIsNoRecovery", in: "./fsm",
+	},
+	{
+		name: "made-up-time-undone", promise: "P11", breaks: "a time stays undone after another run for it has succeeded",
+		edits: []edit{{"fsm/done.go", "b.EndedAt == 0 || b.EndedAt >= f.EndedAt", "b.EndedAt == 0"}},
+		test:  "TestARunByHandCountsForItsTime", in: "./fsm",
+	},
+	{
+		name: "skipped-task-recovers", promise: "P15", breaks: "a failure recovers although the task that failed was skipped",
+		edits: []edit{{"fsm/done_recovery.go", "len(tasks) == 0 && !r.Idle", "!r.Idle"}},
+		test:  "TestASuccessMustRunTheTaskThatFailed", in: "./fsm",
+	},
+	{
+		name: "heal-starts-over", promise: "P11", breaks: "a heal repeats the tasks and shards that have succeeded",
+		edits: []edit{{"fsm/done_resume.go", "if !b.Resumes {", "if true {"}},
+		test:  "TestAHealResumesTheFailedRun", in: "./fsm",
+	},
+	{
+		name: "resume-after-cleanup", promise: "P14", breaks: "a heal keeps a task that a cleanup has undone",
+		edits: []edit{{"fsm/done_resume.go", "case cleansUp && step.hangs > 0", "case cleansUp && false && step.hangs > 0"}},
+		test:  "TestAHealLeavesOutWhatIsUnsafeToResume", in: "./fsm",
+	},
+	{
+		name: "partial-run-forgotten", promise: "P11", breaks: "a run that a heal would resume leaves memory",
+		edits: []edit{{"fsm/run.go", " || v.awaitsMakeUp(r)", ""}},
+		test:  "TestARunStaysInMemoryUntilItsTimeIsDone", in: "./fsm",
+	},
+	{
+		name: "heal-causes-misses", promise: "P2", breaks: "a time that falls due during a make-up is skipped",
+		edits: []edit{{"fsm/fire.go", "\tc.waitForMakeUp(run)\n", ""}},
+		test:  "TestATimeThatFallsDueWaitsForAMakeUp", in: "./fsm",
+	},
+	{
+		name: "archived-heal-ignored", promise: "P11", breaks: "a time that only the archive shows as done is healed again",
+		edits: []edit{{"fsm/done_archive.go", "countPastRun(c, r)\n", "_ = r\n"}},
+		test:  "TestMakingUpReadsTheArchive", in: "./scheduling/report",
+	},
+}
