@@ -119,7 +119,7 @@ func countForTime(c *change, r *model.Run, t, skippedIn model.Time) {
 			Namespace: r.Namespace, Job: r.Job, Time: t, Trigger: r.Trigger, Parallel: 1,
 			By: r.StartedBy, RequestedAt: r.CreatedAt, Jitter: r.Jitter, Moved: r.Moved,
 		}
-		if row := cmp.Or(c.Fire(r.JobKey(), t), c.Fire(r.JobKey(), skippedIn)); row != nil && row.Healable() && row.Covers(t) {
+		if row := cmp.Or(c.Fire(r.JobKey(), t), c.Fire(r.JobKey(), skippedIn)); isSkippedIn(row, t) {
 			b.Row = row.ScheduledAt
 		}
 		stats := c.statsFor(r.JobKey())

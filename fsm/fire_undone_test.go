@@ -120,7 +120,7 @@ func TestACancelledQueueKeepsWhatIsKnownOfATime(t *testing.T) {
 	l.wantUndone(run, "")
 }
 
-func TestATimeThatWasQueuedInABackupMayHaveRun(t *testing.T) {
+func TestATimeThatWasQueuedInABackupStaysUndone(t *testing.T) {
 	l := healthLab(t, model.OverlapAllow)
 	run := l.failNow()
 	l.healUndone("a", run.ScheduledAt)
@@ -128,7 +128,9 @@ func TestATimeThatWasQueuedInABackupMayHaveRun(t *testing.T) {
 	l.pause("a", true)
 	l.healUndone("a", run.ScheduledAt)
 	l.mustRestore(l.backedUp(), model.RestoreOptions{Force: true})
-	l.wantUndone(run, "")
+	l.wantUndone(run, model.UndoneFailed)
+	l.pause("a", false)
+	l.wantActiveRuns("a", 0)
 }
 
 func TestCancellingARepeatOfDoneWorkIsNotMissed(t *testing.T) {

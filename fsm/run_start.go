@@ -75,22 +75,10 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
-	params, err := spec.ResolveSealedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules), cmd.Masked)
+	run, err := newRequestedRun(c, cmd, job, spec)
 	if err != nil {
 		return nil, err
 	}
-	origin, err := c.originOfRequest(cmd, job, spec)
-	if err != nil {
-		return nil, err
-	}
-	run := c.newRun(job, spec, origin, cmd.ID, cmd.At)
-	giveParams(run, spec, params, c.maskedParamsOf(cmd))
-	if c.supports(model.FeatureDefaultedParams) {
-		run.Defaulted = defaulted(spec, cmd.Params)
-	}
-	c.noteGivenParams(run, cmd)
-	run.Side = c.startsSideRun(cmd, spec)
-	c.setStarter(run, c.starterOf(cmd))
 	if cmd.NotBefore != 0 {
 		err = c.delay(run, cmd.NotBefore)
 	} else {
@@ -109,7 +97,6 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	} else if run.For != 0 {
 		countForTime(c, run, run.For, cmd.For.Row)
 	}
-	run.Again = cmd.Again && c.supports(model.FeatureWholeLoads)
 	createRun(c, run, spec, last)
 	if err := refuseUnknownSuccess(run); err != nil {
 		return nil, err
@@ -117,6 +104,27 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if !run.ByHand() {
 		countDueEvent(c, cmd.Job, cmd.At)
 	}
+	return run, nil
+}
+
+// newRequestedRun returns the run that a command asks for, which is not stored yet.
+func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSpec) (*model.Run, error) {
+	params, err := spec.ResolveSealedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules), cmd.Masked)
+	if err != nil {
+		return nil, err
+	}
+	origin, err := c.originOfRequest(cmd, job, spec)
+	if err != nil {
+		return nil, err
+	}
+	run := c.newRun(job, spec, origin, cmd.ID, cmd.At)
+	giveParams(run, spec, params, c.maskedParamsOf(cmd))
+	if c.supports(model.FeatureDefaultedParams) {
+		run.Defaulted = defaulted(spec, cmd.Params)
+	}
+	c.noteGivenParams(run, cmd)
+	run.Side, run.Again = c.startsSideRun(cmd, spec), cmd.Again && c.supports(model.FeatureWholeLoads)
+	c.setStarter(run, c.starterOf(cmd))
 	return run, nil
 }
 

@@ -20,8 +20,9 @@ type undoneTime struct {
 	way     string
 	row     *model.Fire
 	request *model.Backfill
-	// resumes is the run that a make-up would continue. leftOut and fix are as in [api.UndoneTime].
+	// resumes is the run that a make-up would continue. The others are as in [api.UndoneTime].
 	resumes, leftOut, fix string
+	needsParams           bool
 }
 
 func timeOfRequest(b *model.Backfill) fsm.BackfillTime {
@@ -271,7 +272,7 @@ func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 	return api.UndoneTime{
 		JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.SucceededWork(s.View, s.Run(runID)),
 		MayHaveRun: t.way == model.UndoneFailed && (cause.Is(model.CauseNodeLost) || cause.Is(model.CauseResultLost)),
-		Resumes:    t.resumes != "", LeftOut: t.leftOut, Fix: t.fix,
+		Resumes:    t.resumes != "", LeftOut: t.leftOut, NeedsParams: t.needsParams, Fix: t.fix,
 	}
 }
 
@@ -279,8 +280,10 @@ func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 // the person can continue its run, if there is one. Otherwise it notes in t the run that would be resumed.
 func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 	runID, _ := t.latest(p.View)
-	if b := t.request; b != nil && b.HadParams && b.RunID == runID && len(p.Params) == 0 {
-		return "its run was given params", "rota retry " + runID
+	b := t.request
+	t.needsParams = len(p.Params) == 0 && (t.row.HadParams() || b != nil && b.HadParams && b.RunID == runID)
+	if t.needsParams {
+		return "its run was given params, which a new run would not get", "rota retry " + runID
 	}
 	if p.Again {
 		return "", ""

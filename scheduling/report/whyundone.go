@@ -113,7 +113,11 @@ func (e *explanation) cancelledTime(at model.Time) {
 // needsDecision explains why a heal leaves out a time, and names the choices.
 func (e *explanation) needsDecision(t *api.UndoneTime) {
 	e.line("A heal leaves out %s, because %s", t.Time.Seconds(), t.LeftOut)
-	e.suggestChoices(t.Fix, withAgain(e.healCommand(t.Time)))
+	if t.NeedsParams {
+		e.suggestMakeUp(t.Fix)
+	} else {
+		e.suggestChoices(t.Fix, withAgain(e.healCommand(t.Time)))
+	}
 }
 
 // suggestChoices names two commands that may repeat work. The first one may be empty.

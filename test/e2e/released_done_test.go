@@ -13,8 +13,7 @@ import (
 )
 
 const releasedFailures = `
-receiver "log" {
-  kind    = "command"
+receiver "command" "log" {
   command = "sh"
   args    = ["-c", "cat >> DIR/messages"]
 }

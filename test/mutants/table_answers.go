@@ -34,7 +34,7 @@ var answerMutants = []mutant{
 	},
 	{
 		name: "healed-twice", promise: "P2", breaks: "a second heal runs a time again",
-		edits: []edit{{"fsm/fire_backfill.go", "case !cmd.Again || old", "case old"}},
+		edits: []edit{{"fsm/fire_backfillrequest.go", "case !cmd.Again && repeatsRequest(b, old), ", "case "}},
 		test:  "TestHealRunsOnce", in: "./fsm",
 	},
 	{

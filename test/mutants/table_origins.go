@@ -19,22 +19,22 @@ var originMutants = []mutant{
 	},
 	{
 		name: "old-success-recovers", promise: "P10", breaks: "an old backfill resolves the alert of a newer failure",
-		edits: []edit{{"fsm/alert_trouble.go", "r.Recency() < t.FailedFor || ", ""}, {"fsm/alert.go", "a.For <= r.Recency() && ", ""}},
+		edits: []edit{{"fsm/done_recovery.go", "r.Recency() < t.FailedFor || ", ""}, {"fsm/done_recovery.go", "r.Recency() >= min(failed.For, t.FailedFor) && ", ""}},
 		test:  "TestFeaturesInCombination", in: "./fsm",
 	},
 	{
 		name: "other-params-recover", promise: "P15", breaks: "the success of one customer resolves the alert for another",
-		edits: []edit{{"fsm/alert_trouble.go", "!t.Group.Includes(r.Params) || t.Group.ID", "t.Group.ID"}},
+		edits: []edit{{"fsm/done_recovery.go", "!t.Group.Includes(r.Params) || t.Group.ID", "t.Group.ID"}},
 		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{
 		name: "blocker-recovers", promise: "P15", breaks: "the success of an earlier run ends the report of a missed time",
-		edits: []edit{{"fsm/alert_trouble.go", "r.Recency() < t.MissedFor {", "r.Recency() < 0 {"}},
+		edits: []edit{{"fsm/done_recovery.go", "r.Recency() < t.MissedFor ||", "r.Recency() < 0 ||"}},
 		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{
 		name: "cancelled-time-forgotten", promise: "P15", breaks: "nothing names or repeats the time of a cancelled run",
-		edits: []edit{{"fsm/alert_missed.go", "&& row.Failure.IsCancelledOnRequest(", "&& !row.Failure.IsCancelledOnRequest("}},
+		edits: []edit{{"fsm/done.go", "&& row.Failure.IsCancelledOnRequest(", "&& !row.Failure.IsCancelledOnRequest("}},
 		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{

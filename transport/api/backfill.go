@@ -72,6 +72,9 @@ type UndoneTime struct {
 	Resumes bool `json:"resumes,omitempty"`
 	// LeftOut explains why the time is not made up. A request with the parameter again gives it a new run.
 	LeftOut string `json:"left_out,omitempty"`
+	// NeedsParams is true if the time is left out even with the parameter again, because its run had params that a new run
+	// would not get.
+	NeedsParams bool `json:"needs_params,omitempty"`
 	// Fix is another command with which a person can continue a time that is left out.
 	Fix string `json:"fix,omitempty"`
 }

@@ -177,7 +177,9 @@ func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
 		}
 	}
 	writeUnlisted(w, done.Undecided-min(len(undecided), maxListedTimes))
-	fmt.Fprintln(w, "To give these times new runs, which repeat all their work, add --again.")
+	if slices.ContainsFunc(undecided, func(u api.UndoneTime) bool { return !u.NeedsParams }) {
+		fmt.Fprintln(w, "To give these times new runs, which repeat all their work, add --again.")
+	}
 }
 
 func writeTakenTimes(a *app.App, w *app.Output, times []api.UndoneTime, total int) {
