@@ -2,7 +2,9 @@ package report
 
 import (
 	"bytes"
+	"context"
 	"fmt"
+	"log/slog"
 	"maps"
 	"os"
 	"runtime"
@@ -10,9 +12,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // BenchmarkQuestions asks states with ten outcomes for each job. The floor is one pass over the rows of the ledger,
@@ -85,5 +90,48 @@ func BenchmarkOutcomes(b *testing.B) {
 		}
 		b.ReportMetric(float64(after.HeapAlloc-before.HeapAlloc)/(jobs*days), "B/outcome")
 		b.ReportMetric(float64(backup.Len())/(jobs*days), "backup-B/outcome")
+	}
+}
+
+// BenchmarkHealPreview plans the make-up of 30 days of 1,000 daily jobs with the default history, so most of their times are
+// in the archive.
+func BenchmarkHealPreview(b *testing.B) {
+	for _, failsEvery := range []int{50, 1} {
+		b.Run(fmt.Sprint("fails=1in", failsEvery), func(b *testing.B) {
+			const jobs, days = 1000, 30
+			state, now := fsmtest.New(b), midnight
+			state.Register(now, "n1", 1, 100)
+			history := archive.Open(archive.Config{Dir: b.TempDir(), Store: state.Store, Now: func() model.Time { return now }, Logger: slog.New(slog.DiscardHandler), NoSync: true})
+			defer history.Close(context.Background())
+			state.Do(model.OpNameCluster, fsm.NameCluster{Cluster: "c"})
+			for i := range jobs {
+				state.Put(now, fsmtest.Spec(fmt.Sprint("job", i), model.Schedule{Every: model.Day}))
+			}
+			for n := range jobs * days {
+				key, outcome := fsmtest.Key(fmt.Sprint("job", n%jobs)), model.AttemptSucceeded
+				if (n+n/jobs)%failsEvery == 0 {
+					outcome = model.AttemptFailed
+				}
+				now = fsm.First(state.Store.Read().Cursors(key)).Next
+				fire := fsm.FireDecision{Job: key, Version: 1, Instant: now, Next: now.Add(model.Day), Arm: &fsm.Placement{Node: "n1", Incarnation: 1}}
+				state.Do(model.OpDecideFires, fsm.DecideFires{At: now, Decisions: []fsm.FireDecision{fire}})
+				state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
+					AttemptRef: fsm.First(state.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome},
+				}}})
+				state.Do(model.OpPruneHistory, fsm.PruneHistory{At: now, Jobs: []model.JobKey{key}})
+				if n%jobs == 0 {
+					history.Sync()
+				}
+			}
+			history.Sync()
+			for b.Loop() {
+				s, request := &State{View: state.Store.Read(), Now: now, Archive: history}, MakeUpRequest{Range: model.Range{From: midnight, To: now + 1}}
+				s.UnscheduledFailures(request)
+				plan, err := s.ToMakeUp(request)
+				if err != nil || len(plan.Listed) != min(jobs*days/failsEvery, api.MaxUndoneTimes) {
+					b.Fatalf("the plan lists %d times: %v", len(plan.Listed), err)
+				}
+			}
+		})
 	}
 }

@@ -15,7 +15,7 @@ import (
 const releasedFailures = `
 receiver "command" "log" {
   command = "sh"
-  args    = ["-c", "cat >> DIR/messages"]
+  args    = ["-c", "echo $ROTA_EVENT >> DIR/messages"]
 }
 job "billing" {
   schedule { cron = "0 2 1 1 *" }
@@ -59,7 +59,7 @@ func TestFailuresOfTheReleaseAreMadeUpAfterAnUpgrade(t *testing.T) {
 		t.Helper()
 		cluster.Eventually(t, time.Minute, "the event "+event+" for both jobs", func() error {
 			text, err := os.ReadFile(filepath.Join(dir, "messages"))
-			if strings.Count(string(text), `"event":"`+event+`"`) < 2 {
+			if strings.Count(string(text), event) < 2 {
 				return fmt.Errorf("the receiver has got %s (%v)", text, err)
 			}
 			return nil
