@@ -191,7 +191,7 @@ func (v *View) runToResume(b *model.Backfill) string {
 }
 
 // resumeForRequest resumes the run of a queued time. It reports false if the time must wait for other runs of its job. If
-// resuming has become unsafe since the request, it removes the time from the queue.
+// resuming is unsafe, for example because the job has changed since the request, it removes the time from the queue.
 func resumeForRequest(c *change, b *model.Backfill, id string, at model.Time) (decided bool) {
 	var plan *retryPlan
 	run := c.Run(id)

@@ -243,8 +243,9 @@ func TestAHealLeavesOutWhatIsUnsafeToResume(t *testing.T) {
 			if m := l.planMakeUp(failed); m.Task != c.task || !strings.Contains(m.Unsafe, c.why) {
 				t.Errorf("the plan is %+v", m)
 			}
-			if n := l.healUndone("a", failed.ScheduledAt); (n == 0) != (c.why != "") {
-				t.Errorf("a heal queues %d times", n)
+			l.healUndone("a", failed.ScheduledAt)
+			if started := l.view().hasActiveRuns(key("a")); started != (c.why == "") {
+				t.Errorf("a heal starts a run: %t", started)
 			}
 		})
 	}

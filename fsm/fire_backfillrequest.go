@@ -99,8 +99,6 @@ func (cmd *QueueBackfills) resumes(v *View) bool {
 func (cmd *QueueBackfills) selects(v *View, key model.JobKey, t model.Time, row *model.Fire) bool {
 	b := v.Backfill(key, t)
 	switch {
-	case cmd.resumes(v) && PlanMakeUp(v, row, b, cmd.At).Unsafe != "":
-		return false
 	case cmd.Undone:
 		return UndoneAs(v, row, b) != ""
 	case !cmd.Failed || !v.supports(model.FeatureFailedBackfills):

@@ -117,7 +117,7 @@ func (s *State) ToRepeat(req MakeUpRequest, parallel int) (*MakeUps, error) {
 		t := undoneTime{BackfillTime: timeOfRequest(b), job: key, way: model.UndoneFailed, row: row, request: b}
 		switch {
 		case !req.Has(b.Time):
-		case (b.UnlessDone || b.HadParams) && (b.Queued || p.RunActive(b.RunID)):
+		case (b.UnlessDone || b.HadParams || fsm.LatestRun(row, b).Result == model.RunFailed) && (b.Queued || p.RunActive(b.RunID)):
 			t.way = model.UndoneQueued
 			p.add(t)
 		case fsm.HasFailed(p.View, row, b, true):
@@ -306,6 +306,8 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), ""
 	case m.RunID == "":
 		return p.whyFullLoad(*t), ""
+	case !p.Settings().Supports(model.FeatureResumingHeals):
+		return "a heal can resume runs only after all servers have been upgraded", "rota retry " + m.RunID + " --update"
 	default:
 		t.resumes = m.RunID
 	}
