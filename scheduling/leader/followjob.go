@@ -2,7 +2,9 @@ package leader
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -17,6 +19,8 @@ type jobFollower struct {
 	view      *fsm.View
 	schedules *schedules
 	rules     *placement.RuleBook
+	// withPastTime is [Config.WithPastTime].
+	withPastTime func(*fsm.View, model.JobKey, model.Time) *fsm.View
 	// runs caches the deciding run of each awaited job for each run.time.
 	runs map[model.JobKey]map[model.Time]*model.Run
 	// busy lists the jobs that cannot take another child.
@@ -98,7 +102,7 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	if awaited.BeforeStart(spec, w.Time) {
 		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), job.Name)
 	}
-	if d := f.awaitLedger(s, job.Key(), w.Time, false); d != nil && len(spec.After) > 0 {
+	if d := awaitLedger(f.view, s, job.Key(), w.Time, false); d != nil && len(spec.After) > 0 {
 		return d
 	}
 	return f.awaitSchedules(s, job, spec, fireTimes)
@@ -173,31 +177,40 @@ func (f *jobFollower) waitsForCall(run *model.Run, task, called string) bool {
 // awaitSchedules decides by the schedules and the ledger if no run has the awaited time. fireTimes holds that time with
 // the jitter of each schedule.
 func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model.JobSpec, fireTimes []model.Time) *fsm.WaitDecision {
-	when, passed := s.Wait.Time.Seconds(), false
+	when, passed := s.Wait.Time.Seconds(), model.Time(0)
 	table, _ := f.schedules.get(spec) // the firing loop reports an error, and the task's timeout ends the wait
 	for cursor := range f.view.Cursors(job.Key()) {
 		t, block := fireTimes[cursor.Schedule], table.Block(cursor.Schedule)
 		due := block == nil || block.Has(t)
-		if d := f.awaitLedger(s, job.Key(), t, due); d != nil {
+		if d := awaitLedger(f.view, s, job.Key(), t, due); d != nil {
 			return d
 		}
 		if due && cursor.Decided < t {
 			return nil
 		}
-		passed = passed || due
+		if due && f.withPastTime != nil {
+			if d := awaitLedger(f.withPastTime(f.view, job.Key(), t), s, job.Key(), t, due); d != nil {
+				return d
+			}
+		}
+		if due {
+			passed = t
+		}
 	}
 	switch {
-	case passed:
-		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", job.Name, when, f.adviseOnMissingRun(s, job))
+	case passed != 0:
+		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", job.Name, when, f.adviseOnMissingRun(s, job, passed))
 	case awaited.OnlyScheduled(spec):
 		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Key(), when)
 	}
 	return nil
 }
 
-// adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on.
-func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string {
-	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Key().String()+" --from TIME --to TIME"
+// adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on. t is that time with
+// its jitter.
+func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job, t model.Time) string {
+	cause := "which is before the job was applied: "
+	backfill := fmt.Sprintf("rota backfill %s --from %s --to %s", job.Key(), t.Seconds(), t.Add(model.Duration(time.Second)).Seconds())
 	if s.Wait.Time >= job.CreatedAt {
 		cause, backfill = "which has left its history or was not scheduled then: raise outcomes in its history block; ", backfill+" --again"
 	}
@@ -209,14 +222,14 @@ func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string 
 
 // awaitLedger decides by the recorded outcome of a fire time whose run is not kept. It returns nil if there is none. due
 // is set if a schedule fires at that time.
-func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time, due bool) *fsm.WaitDecision {
-	w, fire := s.Wait, f.view.Fire(job, t)
+func awaitLedger(v *fsm.View, s *model.Shard, job model.JobKey, t model.Time, due bool) *fsm.WaitDecision {
+	w, fire := s.Wait, v.Fire(job, t)
 	if fire == nil && due {
-		fire = f.view.FireCovering(job, t)
+		fire = v.FireCovering(job, t)
 	}
 	fire = cmp.Or(fire, &model.Fire{})
 	name := "the run of job " + job.Name + " for " + w.Time.Seconds()
-	switch result := fsm.LatestRun(fire, f.view.Backfill(job, t)).Result; {
+	switch result := fsm.LatestRun(fire, v.Backfill(job, t)).Result; {
 	case result == model.RunSucceeded && w.Task == "":
 		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
 	case result == model.RunSucceeded:
@@ -228,7 +241,7 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 		command := fire.HealCommand(job.String(), t, t)
 		advice := `run "` + command + `"`
 		if !fire.Healable() || model.SkipKindOf(fire.Reason).Elsewhere {
-			advice = awaited.Advice(f.view.LatestVersion(job).Spec(), w.Time, command)
+			advice = awaited.Advice(v.LatestVersion(job).Spec(), w.Time, command)
 		}
 		return decision(s, fsm.WaitFail, "%s was skipped (%s): %s, then retry this run", name, cmp.Or(fire.Cause.String(), fire.Reason), advice)
 	}

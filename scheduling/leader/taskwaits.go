@@ -61,7 +61,9 @@ func (l *Leader) trackAwaitedRuns(ctx context.Context) error {
 	compiled := newSchedules()
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
-		finished, took := l.decideWaits(ctx, v, v.FollowingWaits(), newJobFollower(v, compiled, l.rules).decideFairly)
+		follower := newJobFollower(v, compiled, l.rules)
+		follower.withPastTime = l.WithPastTime
+		finished, took := l.decideWaits(ctx, v, v.FollowingWaits(), follower.decideFairly)
 		l.throttle(ctx, finished, min(9*took, time.Second))
 	}
 	return nil

@@ -60,6 +60,12 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 	return p
 }
 
+// WithPastTime returns a disposable view that also has what the archive knows about one time of a job.
+func (s *State) WithPastTime(job model.JobKey, t model.Time) *fsm.View {
+	const maxRecords = 10_000
+	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).View
+}
+
 func requestsLeftUntil(j *catalog.Job) model.Time {
 	return cmp.Or(j.Stats, &model.JobStats{}).BackfillsRemovedUntil
 }

@@ -138,3 +138,21 @@ func TestAGapThatNoServerCanFillDegradesHealth(t *testing.T) {
 		}
 	})
 }
+
+func TestAWaitFindsItsTimeInTheArchive(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Nodes: 1})
+		c.Wait("the archive begins", time.Minute, func() bool { return c.Leader().store.Settings().Archive != nil })
+		wait := model.Task{Name: "t", Driver: model.DriverWait, Other: &model.OtherJob{Job: brief}, Timeout: model.Duration(time.Minute)}
+		c.Apply(briefJob(), model.JobSpec{Name: "waiter", Tasks: []model.Task{wait}})
+		c.Run(10 * time.Second)
+		store := c.Leader().Store()
+		awaited := fsm.First(store.Read().FiresFrom(jobNamed(brief), 0)).ScheduledAt
+		c.Wait("the time leaves memory", time.Hour, func() bool { return store.Read().Fire(jobNamed(brief), awaited) == nil })
+		c.Propose(model.OpStartRun, func(now model.Time) any { return fsm.StartRun{At: now, ID: "r", Job: jobNamed("waiter"), Time: awaited} })
+		c.Run(5 * time.Second)
+		if run := store.Read().Run("r"); run.State != model.RunSucceeded {
+			t.Errorf("the waiting run is %s: %v", run.State, run.Failure)
+		}
+	})
+}

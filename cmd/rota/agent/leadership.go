@@ -10,12 +10,14 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/restore"
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/rafttuner"
 	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 	"github.com/rota-scheduler/rota/scheduling/leader/provider"
+	"github.com/rota-scheduler/rota/scheduling/report"
 )
 
 // lead runs one term after another. A term has stopped entirely before the next
@@ -113,6 +115,9 @@ func (a *Agent) runTerm(ctx context.Context, epoch uint64, isNew bool, replaced 
 		Gossip:            a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
 		Load: a.loads.Of, Errors: a.nodeErrors,
+		WithPastTime: func(v *fsm.View, job model.JobKey, t model.Time) *fsm.View {
+			return (&report.State{View: v, Now: a.clock.Now(), Archive: a.history.Archive}).WithPastTime(job, t)
+		},
 	})
 	a.term.Store(leader)
 	defer a.term.Store(nil)
