@@ -111,3 +111,21 @@ func TestMakingUpReadsTheArchive(t *testing.T) {
 	skipped, _ := w.state().ToHeal(MakeUpRequest{Range: model.Range{From: midnight, To: w.now}}, nil)
 	same(t, "the skipped times", []int{len(skipped.Jobs[0].Times), skipped.Jobs[0].LeftOut}, []int{1, 1})
 }
+
+func TestWhyOmitsAProblemThatWasMadeUp(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", model.AttemptFailed, 1)
+	w.now++
+	times := []fsm.BackfillJob{{Job: fsmtest.Key("a"), Times: []fsm.BackfillTime{{Time: midnight + hour}}}}
+	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Jobs: times})
+	ref := fsm.First(w.Store.Read().Shards(w.Store.Read().Backfill(fsmtest.Key("a"), midnight+hour).RunID)).Ref()
+	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
+	w.now += hour / 60
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now,
+		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
+	}}})
+	if why := strings.Join(w.state().WhyJob(w.state().Catalog().Job(fsmtest.Key("a")), time.UTC).Lines, "\n"); strings.Contains(why, "exit code") {
+		t.Errorf("the explanation is:\n%s", why)
+	}
+}

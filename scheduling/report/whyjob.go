@@ -272,10 +272,12 @@ func (e *explanation) troubleBefore() {
 			c.Cause == nil || it.fire != nil && model.SkipKindOf(it.fire.Reason).Routine() {
 			continue
 		}
-		if it.fire == nil || it.fire.Healed < it.fire.Times() {
-			if it.run != nil {
-				c.Due = it.run.Recency()
-			}
+		if it.run != nil {
+			c.Due = it.run.Recency()
+		}
+		// The cause of a time that has been made up may recommend a command that is no longer needed.
+		isMadeUp := c.Count == 1 && fsm.LatestRun(e.Fire(e.job.Key, c.Due), e.Backfill(e.job.Key, c.Due)).Result == model.RunSucceeded
+		if !isMadeUp && (it.fire == nil || it.fire.Healed < it.fire.Times()) {
 			e.lineWithCause(e.text("Most recent problem: %s for %s", e.word(c.State), c.Due.Seconds()), c.Cause)
 			return
 		}
