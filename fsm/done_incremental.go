@@ -110,7 +110,8 @@ func (v *View) isCovered(row *model.Fire, b *model.Backfill) bool {
 	if b == nil {
 		return v.coversTime(row.JobKey(), row.Last(), row)
 	}
-	return (b.UnlessDone && row != nil && row.Result != model.RunSucceeded || b.Row != 0) && !b.HadParams && v.coversTime(b.JobKey(), b.Time, row)
+	reloads := row == nil && b.Trigger == model.TriggerBackfill || row != nil && row.Result == model.RunSucceeded
+	return !reloads && !b.HadParams && v.coversTime(b.JobKey(), b.Time, row)
 }
 
 // coversTime implements isCovered for the times of a row up to t. It reads no runs, because they leave the history.
@@ -217,7 +218,7 @@ func (v *View) isAwaited(spec *model.JobSpec) bool {
 	return false
 }
 
-// lacksSuccess reports whether a new run has an empty last success although a run for a later time has succeeded. Such a
+// lacksSuccess reports whether a run has an empty last success although a run for a later time has succeeded. Such a
 // run would load all data again.
 func lacksSuccess(v *View, r *model.Run) bool {
 	key := r.JobKey()
@@ -256,4 +257,28 @@ func refuseUnknownSuccess(r *model.Run) error {
 		return nil
 	}
 	return fmt.Errorf("%w: %w", model.ErrConflict, r.UnknownSuccessError())
+}
+
+// checkRetriedLoads refuses a retry that would load all data again: a run keeps its values, and one of them is empty although
+// a later time has succeeded since.
+func (v *View) checkRetriedLoads(p *retryPlan) error {
+	if !readsSuccesses(p.run) || p.run.Again || !v.supports(model.FeatureWholeLoads) {
+		return nil
+	}
+	r := *p.run
+	r.ReadsLastSuccess, r.TaskLastSuccess = false, map[string]model.Time{}
+	for _, step := range p.steps {
+		if !step.runs() {
+			continue
+		}
+		r.ReadsLastSuccess = r.ReadsLastSuccess || p.run.ReadsLastSuccess && slices.ContainsFunc(step.task.References(), model.IsLastSuccess)
+		if value, reads := p.run.TaskLastSuccess[step.task.Name]; reads {
+			r.TaskLastSuccess[step.task.Name] = value
+		}
+	}
+	if !lacksSuccess(v, &r) {
+		return nil
+	}
+	return fmt.Errorf(`%w: run %s has no last success, and its job has loaded later times since, so a retry would load all data again: `+
+		`if that is intended, request a new run for %s with --again`, model.ErrConflict, r.ID, r.RunTime().Seconds())
 }

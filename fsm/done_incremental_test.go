@@ -186,3 +186,29 @@ func TestALaterLoadCoversATimeWhoseCheckHasFailed(t *testing.T) {
 		}
 	}
 }
+
+func TestARetryDoesNotLoadAllDataAgain(t *testing.T) {
+	for _, main := range []model.Task{loader("main"), incremental("main")} {
+		l := labWithNodes(t)
+		l.put(spec("a", 1, main, process("report", "main")))
+		l.load("load", "", "main/0")
+		l.load("report", "", "report/0")
+		l.load("later", "", "")
+		if err := l.retry("load", 1); !errors.Is(err, model.ErrConflict) {
+			t.Errorf("the retry of the load returns %v", err)
+		}
+		l.took(l.retry("report", 1))
+	}
+}
+
+func TestALaterLoadCoversAFailedMakeUpButNoReload(t *testing.T) {
+	l := loaderLab(t, loader("main"))
+	at := l.fireLoad("")
+	l.fireLoad("")
+	for trigger, want := range map[string]string{model.TriggerManual: "", model.TriggerHeal: "", model.TriggerBackfill: model.UndoneFailed} {
+		request := &model.Backfill{Namespace: key("a").Namespace, Job: "a", Time: at - second, Trigger: trigger, Result: model.RunFailed}
+		if way := UndoneAs(l.view(), nil, request); way != want {
+			t.Errorf("after a failed %s run, the time is undone as %q", trigger, way)
+		}
+	}
+}

@@ -110,7 +110,7 @@ func (v *View) planRetrySteps(run *model.Run, cmd *RetryRunWithOptions) (*retryP
 	}
 	v.planWorkspace(p)
 	v.planSteps(p)
-	return p, cmp.Or(v.checkMarks(p), p.checkChosenTasks(), p.checkMarkedOutputs(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
+	return p, cmp.Or(v.checkMarks(p), p.checkChosenTasks(), p.checkMarkedOutputs(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p), v.checkRetriedLoads(p))
 }
 
 // checkChosenTasks refuses a command that names a task which would not run.

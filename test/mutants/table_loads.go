@@ -27,6 +27,12 @@ var loadMutants = []mutant{
 		test:    "^TestALaterLoadCoversAFailedTime$", in: "./fsm",
 	},
 	{
+		name: "retry-loads-all", breaks: "the retry of a first load starts from nothing after later loads have succeeded.",
+		promise: "all data is loaded again only with --again.",
+		edits:   []edit{{"fsm/retry_plan.go", `, v.checkRetriedLoads(p))`, `)`}},
+		test:    "^TestARetryDoesNotLoadAllDataAgain$", in: "./fsm",
+	},
+	{
 		name: "old-load-starts-empty", breaks: "a run for an old time gets an empty last success.",
 		promise: "all data is loaded again only with --again.",
 		edits:   []edit{{"fsm/run_lastsuccess.go", `r.SuccessUnknown = readsSuccesses(r)`, `r.SuccessUnknown = false && readsSuccesses(r)`}},
