@@ -33,6 +33,15 @@
 //	ROTA_SIM_FILE=steps.txt go test -run TestKeptSchedules ./test/sim    a schedule that a failed test printed
 //	go test -race -short -timeout 1h ./test/sim                          all scenes under the race detector
 //
+// # Following the advice
+//
+// TestAdviceDoesAllWorkOnce gives billing, an incremental load, two followers and a waiter six days of random failures,
+// skips, pauses, outages and manual runs. It then takes the commands from the alerts and from "rota why", and runs them
+// with the real command line, for at most three rounds. Only the records of the processes and the received messages
+// decide whether all work was done exactly once. A failed seed prints its faults, commands, messages and processes.
+//
+//	ROTA_SIM_SEEDS=200 go test -run TestAdviceDoesAllWorkOnce ./test/sim    100 seeds; ROTA_SIM_SEED selects one
+//
 // # Limits
 //
 // Between regions, the simulator models delay, jitter and TCP retransmissions, but not lost gossip packets or limited

@@ -41,11 +41,14 @@ type Options struct {
 	// NoCompletion leaves out the shell completion of values. Set it in a process that makes many command trees, because
 	// cobra keeps the completion of every flag in a global map.
 	NoCompletion bool
+	// NewClient replaces [api.NewClient], for a simulated network. It may be nil.
+	NewClient func(addr string) (*api.Client, error)
 }
 
 // New returns the command tree.
 func New(o Options) *cobra.Command {
 	a := &app.App{Machine: app.Machine{Node: o.Local, DataDir: o.LocalDataDir, ConfiguredNode: o.ConfiguredNode, IsWorker: o.IsWorker}}
+	a.NewClient = o.NewClient
 	return rootCommand(a, o)
 }
 
