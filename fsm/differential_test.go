@@ -221,7 +221,7 @@ func TestDifferential(t *testing.T) {
 		cover.ops[op] = 1
 	}
 	// Each new kind of command changes what a seed draws, so further seeds make up for what the first ones miss.
-	for seed := 0; seed < seeds || seed < 2*seeds && len(cover.missingEvents()) > 0; seed++ {
+	for seed := 0; seed < seeds || seed < 4*seeds && len(cover.missingEvents()) > 0; seed++ {
 		entries, straight := writeLog(t, uint64(seed), steps, cover)
 		batched := newLab(t)
 		var snap raft.FSMSnapshot

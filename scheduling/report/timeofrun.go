@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
@@ -16,6 +17,10 @@ import (
 func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	version := s.Version(cmd.Job, cmd.Version)
 	table := timetable(version, cronspec.Unbounded)
+	if len(version.Spec().After) > 0 { // only the ledger knows a follower's times
+		named := model.Range{From: cmd.Time, To: max(dayEnd, cmd.Time.Add(model.LateAfter))}
+		s = s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(cmd.Job), Range: named}, maxNested).State
+	}
 	if dayEnd != 0 {
 		times := s.runTimesIn(cmd.Job, table, model.Range{From: cmd.Time, To: dayEnd})
 		if len(times) > 1 && times[0] != cmd.Time {
@@ -70,9 +75,6 @@ func (s *State) timeInLedger(version *model.JobVersion, runTime model.Time) fsm.
 		if f.ScheduledAt.Add(-jitter).WholeSeconds() == runTime && !f.HadParams() && !spec.HasScheduleParams() {
 			return fsm.BackfillTime{Time: f.ScheduledAt, Jitter: jitter}
 		}
-	}
-	if len(spec.After) > 0 { // its row may be in the archive
-		return fsm.BackfillTime{Time: runTime}
 	}
 	return fsm.BackfillTime{}
 }

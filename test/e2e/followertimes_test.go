@@ -142,7 +142,7 @@ func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
 	}
 	f.run("", "run late --wait", 0)
 	f.await("fires both", "succeeded")
-	f.run("", "run early --wait --time 2026-03-02", 0)
+	f.run("", "run early --wait --time 2026-03-02T00:00", 0)
 	f.run("", "resume report", 0)
 	for _, day := range []string{"2026-02-28T15:00:00Z", "2026-03-01T15:00:00Z"} {
 		f.await("why report --at "+day, "report succeeded")
