@@ -11,7 +11,10 @@ import (
 func TestARunByHandNamesATimeOfItsJob(t *testing.T) {
 	nightly := fsmtest.Spec("nightly", model.Schedule{Cron: "0 2 * * *", Jitter: model.Duration(hour), Params: map[string]string{"mode": "full"}})
 	nightly.Params = []model.Param{{Name: "mode", Type: model.ParamString, Default: new("quick")}}
-	w := newWorld(t, nightly, hourly("hourly"), fsmtest.Spec("twice", model.Schedule{Cron: "0 2,14 * * *"}), fsmtest.Spec("manual"))
+	w := newWorld(t, hourly("hourly"), fsmtest.Spec("manual"))
+	for _, spec := range []model.JobSpec{nightly, fsmtest.Spec("twice", model.Schedule{Cron: "0 2,14 * * *"})} {
+		w.Do(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: []model.Time{midnight + 2*hour}}}})
+	}
 	const yesterday = midnight - day
 	type result struct {
 		Time                    model.Time

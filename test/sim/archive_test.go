@@ -149,7 +149,9 @@ func TestAWaitFindsItsTimeInTheArchive(t *testing.T) {
 		store := c.Leader().Store()
 		awaited := fsm.First(store.Read().FiresFrom(jobNamed(brief), 0)).ScheduledAt
 		c.Wait("the time leaves memory", time.Hour, func() bool { return store.Read().Fire(jobNamed(brief), awaited) == nil })
-		c.Propose(model.OpStartRun, func(now model.Time) any { return fsm.StartRun{At: now, ID: "r", Job: jobNamed("waiter"), Time: awaited} })
+		c.Propose(model.OpStartRun, func(now model.Time) any {
+			return fsm.StartRun{At: now, ID: "r", Job: jobNamed("waiter"), Time: awaited}
+		})
 		c.Run(5 * time.Second)
 		if run := store.Read().Run("r"); run.State != model.RunSucceeded {
 			t.Errorf("the waiting run is %s: %v", run.State, run.Failure)
