@@ -151,11 +151,35 @@ func (e *explanation) notDone(u *model.Undone) {
 	if u.Count() <= api.MaxUndoneTimes && !u.Partial {
 		plan, _ = e.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: u.From, To: u.Until + 1}})
 	}
+	if plan != nil {
+		e.failedWaits(plan.Listed)
+	}
 	if plan == nil || plan.Undecided < u.Count()-u.Queued {
 		e.suggestMakeUp(u.Command(e.argument()))
 	}
 	if plan != nil && plan.Undecided > 0 {
 		e.needsDecision(&plan.Listed[0])
+	}
+}
+
+// failedWaits adds the causes of the undone times that have failed in a wait for another job. Each says what to repair first,
+// and a heal would only fail again before that.
+func (e *explanation) failedWaits(times []api.UndoneTime) {
+	const maxWaits = 20
+	if !slices.ContainsFunc(e.job.Version.Spec().Tasks, func(t model.Task) bool { return t.Driver == model.DriverWait }) {
+		return
+	}
+	for _, u := range times[:min(len(times), maxWaits)] {
+		cause := u.Cause
+		if cause == nil { // the latest run has left memory
+			cause = cmp.Or(e.WithPastTime(e.job.Key, u.Time).Fire(e.job.Key, u.Time), &model.Fire{}).Failure
+		}
+		if cause == nil || u.RunID == e.answer.RunID {
+			continue
+		}
+		if t := e.job.Version.Task(cause.Task); t != nil && t.Driver == model.DriverWait {
+			e.lineWithCause(e.text("Before %s can be made up", u.Time.Seconds()), cause)
+		}
 	}
 }
 

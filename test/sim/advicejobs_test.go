@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -142,9 +143,11 @@ type week struct {
 	// story lists the faults, and the commands with their output.
 	story []string
 
-	mu       sync.Mutex
-	repaired bool
-	tries    map[string]int
+	// repaired ends the failures and the skips.
+	repaired atomic.Bool
+
+	mu    sync.Mutex
+	tries map[string]int
 	// skips has the attempts that have exited with skipExit.
 	skips map[model.AttemptRef]bool
 }
@@ -239,11 +242,11 @@ func (w *week) outcomeOf(req proc.StartRequest) Outcome {
 	chance := rand.New(rand.NewPCG(w.seed, hash.Sum64())).IntN(100)
 	maySkip, isScheduled := d.Job == "orders" || d.part == "ready", d.time.Truncate(weekStep).Equal(d.time)
 	switch {
-	case maySkip && !isScheduled && !d.dry, maySkip && chance >= 88 && !w.repaired:
+	case maySkip && !isScheduled && !d.dry, maySkip && chance >= 88 && !w.repaired.Load():
 		ref, _ := fsm.ParseAttemptRef(req.ID)
 		w.skips[ref] = true
 		return Outcome{After: weekWork, ExitCode: skipExit}
-	case chance < 25 && (d.Job != "billing" || chance < 12) && !w.repaired:
+	case chance < 25 && (d.Job != "billing" || chance < 12) && !w.repaired.Load():
 		return Outcome{After: weekWork, ExitCode: 1}
 	}
 	return Outcome{After: weekWork}
@@ -269,9 +272,7 @@ func (w *week) suffer() {
 		}
 	}
 	w.ended = time.Now()
-	w.mu.Lock()
-	w.repaired = true
-	w.mu.Unlock()
+	w.repaired.Store(true)
 	for _, job := range weekJobList {
 		w.setPaused(job.name, false)
 	}

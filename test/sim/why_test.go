@@ -75,3 +75,20 @@ func TestBackfillOverFailovers(t *testing.T) {
 		c.CheckHashes()
 	})
 }
+
+// Otherwise each round of repairs would reveal only one of the awaited times.
+func TestWhyNamesWhatEachFailedWaitNeeds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWeek(t, 1)
+		w.repaired.Store(true)
+		w.setPaused("billing", true)
+		for range 3 {
+			w.Run(time.Hour)
+			w.nextMorning()
+		}
+		why, _ := w.rota("why", "audit")
+		if n := strings.Count(why, "rota heal billing --reason paused"); n != 3 {
+			t.Errorf("the explanation names %d of 3 skipped times:\n%s", n, why)
+		}
+	})
+}

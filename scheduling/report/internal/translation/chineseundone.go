@@ -31,6 +31,7 @@ var chineseUndone = Locale{
 	"%d missed":                                                                                    "%d 个错过",
 	"Not done: at least %d scheduled times from %s to %s (%s)":                                     "未完成：至少 %d 个计划时间，从 %s 到 %s（%s）",
 	"Not done: the scheduled time %s (%s)":                                                         "未完成：计划时间 %s（%s）",
+	"Before %s can be made up":                                                                     "补跑 %s 之前须先解决",
 	"Not done: %d scheduled times from %s to %s (%s)":                                              "未完成：%d 个计划时间，从 %s 到 %s（%s）",
 	"The job still counts as failing: task %s has not succeeded in a run for %s or later":          "该作业仍算作失败：任务 %s 尚未在 %s 或更晚的运行中成功",
 	"Resuming run %s is not safe: %s":                                                              "继续运行 %s 并不安全：%s",
