@@ -35,7 +35,7 @@ func noteRemovedRun(c *change, stats *model.JobStats, r *model.Run) {
 	if clock != nil && r.ModifyIndex < clock.Index {
 		until = min(until, clock.To) // the run ended before cluster time was set, and possibly in what is now the future
 	}
-	if r.Trigger != model.TriggerSchedule && r.DueAt() <= until {
+	if !r.HasOwnFire() && r.DueAt() <= until {
 		stats.OtherSums = stats.OtherSums.WithRun(r)
 	}
 	next := model.RemovedRuns{State: r.State, Trigger: r.Trigger, From: min(r.CreatedAt, r.DueAt(), until), Until: until}

@@ -15,7 +15,7 @@ import (
 // Programs that exit with the same error line form one group, whatever their job, and so do the runs that were lost with
 // the same node. Other failures say too little to be compared between jobs, so they are grouped by task.
 func FailureGroup(r *model.Run) string {
-	if r.State != model.RunFailed {
+	if !r.IsFailure() {
 		return ""
 	}
 	cause := cmp.Or(r.Failure, &model.Cause{})

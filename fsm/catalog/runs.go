@@ -82,6 +82,12 @@ func CompareRuns(a, b *model.Run) int {
 	return cmp.Or(cmp.Compare(b.CreateIndex, a.CreateIndex), strings.Compare(b.ID, a.ID))
 }
 
+// AnyFailure is the value of RunQuery.FailureGroup that selects the runs of all groups.
+const AnyFailure = "any"
+
+// FailureStates returns the states that a run can have if [model.Run.IsFailure] is true.
+func FailureStates() []model.RunState { return []model.RunState{model.RunFailed, model.RunCancelled} }
+
 // RunQuery chooses runs. Zero fields do not restrict.
 type RunQuery struct {
 	Jobs model.Selector
@@ -96,7 +102,7 @@ type RunQuery struct {
 	Node string
 	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
 	Reason string
-	// FailureGroup selects the failed runs for which [FailureGroup] returns this ID.
+	// FailureGroup selects the failed runs for which [FailureGroup] returns this ID, or all of them if it is AnyFailure.
 	FailureGroup string
 	// StartedBy is who or what has started the run. It need not say that a name is unverified.
 	StartedBy string
@@ -121,7 +127,7 @@ func (q *RunQuery) matches(r Run, node uint64) bool {
 		(len(q.Triggers) == 0 || slices.Contains(q.Triggers, r.Trigger())) &&
 		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
 		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
-		(q.FailureGroup == "" || r.State() == model.RunFailed && FailureGroup(r.Row) == q.FailureGroup) &&
+		(q.FailureGroup == "" || r.Row.IsFailure() && (q.FailureGroup == AnyFailure || FailureGroup(r.Row) == q.FailureGroup)) &&
 		(q.StartedBy == "" && len(q.Params) == 0 || q.wasRequestedAs(r.Row)) &&
 		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
 }

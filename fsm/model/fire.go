@@ -75,6 +75,9 @@ type Fire struct {
 	Upstream *FireUpstream `codec:"up,omitempty" json:"upstream,omitempty"`
 	// NoWork is true if the fire's run has ended without doing any work: it was idle, or no part of it has succeeded.
 	NoWork bool `codec:"nw,omitempty" json:"no_work,omitempty"`
+	// Undone is set if the work of one of the record's times is not done by accident. It is failed or cancelled if the
+	// time's latest run ended that way, missed, or queued while the time is being made up.
+	Undone string `codec:"-" json:"undone,omitempty"`
 	// Archived is true if the outcome was read from the archive.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }

@@ -255,6 +255,11 @@ type Run struct {
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
 
+// IsFailure reports whether the run has failed, or had failed before a retry that was cancelled.
+func (r *Run) IsFailure() bool {
+	return r.State == RunFailed || r.State == RunCancelled && r.FailedBefore
+}
+
 // ShownState returns the state as people see it, which is "skipped" for an idle run.
 func (r *Run) ShownState() string {
 	if r.Idle {

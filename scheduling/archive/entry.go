@@ -125,6 +125,9 @@ type Entry struct {
 // Class returns the class of an outcome, or of the outcome that would stand for a run.
 func (e *Entry) Class() model.Class { return e.kind.class() }
 
+// Trigger returns the trigger of a run.
+func (e *Entry) Trigger() string { return e.kind.trigger() }
+
 // IsPlain reports whether the entry is a run, or an outcome of a single time that was not healed.
 func (e *Entry) IsPlain() bool { return e.typ == runRecord || e.kind&(manyFlag|healedFlag) == 0 }
 

@@ -73,7 +73,9 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	c.add(class, plain)
 	var others api.RunCounts
 	for run := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, Range: a.Range, Triggers: unscheduled, SkipDelayed: true}) {
-		others.Add(run.State(), 1)
+		if !run.Row.HasOwnFire() {
+			others.Add(run.State(), 1)
+		}
 	}
 	removed := s.newRemovedCounter(a.Range)
 	behind, budget, unaccounted := s.behind(), checkBudget, 0
@@ -104,7 +106,7 @@ func (s *State) JobAccounts(jobs model.Selector, r model.Range, after model.JobK
 		removed.add(j, c, &others)
 		unread := removed.finish()
 		for run := range s.Runs(j.Key) {
-			if run.Trigger != model.TriggerSchedule && !run.Delayed() && r.Has(run.DueAt()) {
+			if !run.HasOwnFire() && !run.Delayed() && r.Has(run.DueAt()) {
 				others.Add(run.State, 1)
 			}
 		}

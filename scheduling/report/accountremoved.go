@@ -117,10 +117,7 @@ func (c *removedCounter) finish() *api.Incomplete {
 	before := reader.Loss()
 	for part, jobs := range c.parts {
 		if part.ofRuns {
-			reader.ScanRuns(jobs, part.Range, model.Range{}, unscheduled, func(e *archive.Entry) bool {
-				c.others.Add(e.Class().Result(), 1)
-				return true
-			})
+			c.countRuns(jobs, part.Range)
 		} else {
 			c.countFires(jobs, part.Range)
 		}
@@ -129,6 +126,24 @@ func (c *removedCounter) finish() *api.Incomplete {
 		return nil
 	}
 	return missingUntil(reader.Loss().Gap, c.From, api.IncompleteGap)
+}
+
+// countRuns counts the runs that have no row in the ledger. For a follower's run, only its record tells.
+func (c *removedCounter) countRuns(jobs []model.JobKey, r model.Range) {
+	var followers []archive.Entry
+	c.archived().ScanRuns(jobs, r, model.Range{}, unscheduled, func(e *archive.Entry) bool {
+		if trigger := e.Trigger(); trigger == model.TriggerAfter || trigger == model.TriggerNotify {
+			followers = append(followers, e.Clone())
+		} else {
+			c.others.Add(e.Class().Result(), 1)
+		}
+		return true
+	})
+	for _, record := range c.archived().Load(followers, false) {
+		if record.Run != nil && !record.Run.HasOwnFire() {
+			c.others.Add(record.Run.State, 1)
+		}
+	}
 }
 
 func (c *removedCounter) countFires(jobs []model.JobKey, r model.Range) {

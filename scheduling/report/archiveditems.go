@@ -77,6 +77,9 @@ func (s *State) eachArchivedItem(jobs model.Selector, r model.Range, visit func(
 	for i, record := range s.archived().Load(many, false) {
 		if it, known := itemOf(&many[i]); known && record.Fire != nil {
 			it.many, it.loaded = true, record.Fire
+			if s.isMadeUp(record.Fire) {
+				it.skipped, it.asPlanned = false, false
+			}
 			visit(it)
 		}
 	}

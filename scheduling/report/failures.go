@@ -14,9 +14,9 @@ import (
 // maxFailures is the number of failed runs that are grouped.
 const maxFailures = 10_000
 
-// failedIn selects the runs that have failed in a range.
+// failedIn selects the runs that have failed in a range. Cancelling a retry does not undo the failure.
 func failedIn(jobs model.Selector, r model.Range) catalog.RunQuery {
-	return catalog.RunQuery{Jobs: jobs, Range: r, By: catalog.Ended, States: []model.RunState{model.RunFailed}}
+	return catalog.RunQuery{Jobs: jobs, Range: r, By: catalog.Ended, States: catalog.FailureStates(), FailureGroup: catalog.AnyFailure}
 }
 
 // countFailed counts the runs that have failed in a range, in memory and in the archive.
@@ -31,6 +31,10 @@ func (s *State) countFailed(jobs model.Selector, r model.Range) (n int) {
 			}
 			return true
 		})
+		q := failedIn(jobs, r)
+		q.States = []model.RunState{model.RunCancelled} // the index does not say which of them had failed
+		retried, _ := s.archived().Runs(keys, &q, 0, maxFailures)
+		n += len(retried)
 	}
 	return n
 }
@@ -58,6 +62,7 @@ func (s *State) failureGroup(id string, runs []*model.Run) api.FailureGroup {
 	latest := runs[0]
 	group := api.FailureGroup{
 		ID: id, Runs: len(runs), FirstAt: runs[len(runs)-1].EndedAt, LastAt: latest.EndedAt, ErrorLine: latest.ErrorLine, Failure: latest.Failure,
+		RetryCancelled: latest.State == model.RunCancelled,
 	}
 	slices.SortStableFunc(runs, func(a, b *model.Run) int { return catalog.CompareKeys(a.JobKey(), b.JobKey()) })
 	for i, run := range runs {

@@ -57,7 +57,7 @@ func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 	cells := 0
 	records := s.latest(j, n)
 	for _, it := range records {
-		column := s.describe(it)
+		column := s.show(it)
 		if r := s.Run(column.RunID); r != nil {
 			column.For, column.RetryWait = r.For, r.RetryWait
 		}

@@ -59,6 +59,9 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 			// A row of an old log format has no result even after its run has ended, so the run itself decides.
 			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)
 			failed, skipped := f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped
+			if (f.Healed || failed && s.Backfill(f.JobKey(), f.At) != nil) && s.isMadeUp(f.Row()) {
+				failed, skipped, asPlanned = false, false, false
+			}
 			if !yield(item{job: f.Job, due: f.At, failed: failed, skipped: skipped, many: f.Many, asPlanned: asPlanned, active: active, fire: f.Entry}) {
 				return
 			}
@@ -109,6 +112,18 @@ func (s *State) describe(it record) api.GridColumn {
 		Due: it.due, StartedAt: f.StartedAt, EndedAt: cmp.Or(f.EndedAt, f.Until), State: s.stateOf(f), Reason: f.Reason,
 		Cause: cmp.Or(f.Failure, f.Cause), Count: f.Times(), RunID: f.RunID,
 	}
+}
+
+// show is like describe, but tells made-up times and idle runs from the others.
+func (s *State) show(it record) api.GridColumn {
+	c := s.describe(it)
+	switch f := it.fire; {
+	case f != nil && s.isMadeUp(f):
+		c.State = api.StateHealed
+	case f != nil && f.Result == model.RunSucceeded && f.NoWork, it.run != nil && it.run.Idle:
+		c.State, c.Reason = model.OutcomeSkipped, api.ReasonNoWork
+	}
+	return c
 }
 
 func newBins(n int) api.Bins {

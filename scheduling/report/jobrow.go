@@ -21,7 +21,7 @@ func (s *State) RecentRuns(j *catalog.Job, n int) (runs []api.RecentRun) {
 			break
 		}
 		if r.State.Ended() {
-			runs = append(runs, api.RecentRun{ID: r.ID, State: r.State, EndedAt: r.EndedAt})
+			runs = append(runs, api.RecentRun{ID: r.ID, State: r.State, EndedAt: r.EndedAt, Idle: r.Idle})
 		}
 	}
 	mayBeArchived := runsLeftUntil(j) != 0 || s.losses().RestoredAt != 0

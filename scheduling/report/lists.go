@@ -97,6 +97,9 @@ func (s *State) FirePage(q catalog.FireQuery, memory []*model.Fire, size int) Pa
 	page := pageOf(memory, archived, nil, size, catalog.CompareFires)
 	q.From = page.reach(q.From, s.Now, func(f *model.Fire) model.Time { return f.ScheduledAt })
 	page.Incomplete = s.explainOmission(read, read.MissingFires(q))
+	for i, f := range page.Items {
+		page.Items[i] = s.withMakeUp(f)
+	}
 	return page
 }
 

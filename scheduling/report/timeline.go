@@ -274,7 +274,7 @@ func (t *timeline) listItems() {
 		State: make([]string, n), Reason: make([]string, n), Run: make([]string, n), Count: make([]int, n),
 	}
 	for i, p := range t.kept {
-		c := t.describe(p.record())
+		c := t.show(p.record())
 		out.Row[i], out.Job[i], out.Count[i] = p.row, fullName(p.jobKey()), c.Count
 		out.Due[i], out.Start[i], out.End[i] = int64(c.Due/1e6), int64(c.StartedAt/1e6), int64(c.EndedAt/1e6)
 		out.State[i], out.Reason[i], out.Run[i] = c.State, c.Reason, c.RunID

@@ -31,6 +31,7 @@ func TestActions(t *testing.T) {
 		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline, "mark done": testMarkDone, "run controls": testRunControls,
 		"run options": testRunOptions, "backfill": testBackfill, "ledger": testLedger, "task retries": testTaskRetries, "open cluster": testOpenCluster,
 		"mark unstarted": testMarkUnstarted, "task successes": testTaskSuccesses,
+		"cancelled retry": testCancelledRetry, "make up": testMakeUp, "idle and side": testIdleAndSideRuns, "follower": testFollower,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s

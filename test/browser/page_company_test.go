@@ -267,7 +267,7 @@ func testBulkActionsReportCounts(t *testing.T, c *company) {
 	}{
 		{"/ui/jobs?q=settlement", "Pause", all - 1, all, "jobs -A --state paused --limit 0", all},
 		{"/ui/jobs?state=paused", "Resume", all, all, "jobs -A --state paused", 0},
-		{"/ui/ledger?outcome=skipped", "Run skipped times", skipped, skipped, "runs data/tick --trigger heal --state succeeded", skipped},
+		{"/ui/ledger?outcome=skipped", "Make up times", skipped, skipped, "runs data/tick --trigger heal --state succeeded", skipped},
 		{"/ui/runs?ns=customer-support", "Retry", 2, 2, "runs --namespace customer-support --state failed", 2},
 		{"/ui/jobs?ns=customer-support&q=west-11", "Run now", 10, 10, "runs --namespace customer-support --state succeeded", 10},
 		{"/ui/runs?state=running", "Cancel run", 2, 2, "runs -A --state cancelled", 2},

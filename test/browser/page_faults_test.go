@@ -108,7 +108,7 @@ func TestMissedTimes(t *testing.T) {
 	many := strings.TrimPrefix(tab.Text("tbody .badge + a"), "×")
 	tab.Click("tbody .badge + a")
 	tab.WaitFor("the dialog has each time", `document.querySelector("dialog table").ariaRowCount - 1 == `+many)
-	tab.ClickText("dialog button", "Run skipped times")
+	tab.ClickText("dialog button", "Make up times")
 	tab.WaitText("dialog form", many+" runs")
 	tab.Click("dialog button[type=submit]")
 	s.await(`heal`, "runs", "tick", "--trigger", "heal")

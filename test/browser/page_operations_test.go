@@ -102,7 +102,7 @@ func testLedger(t *testing.T, s *site) {
 	writeFile(t, gate, nil)
 	tab.WaitText("tbody [data-state=succeeded]", "succeeded")
 
-	openAction(tab, "Run skipped times", "from", time.Now().UTC().Add(-time.Hour).Format("2006-01-02T15:04"), "reason", "blackout")
+	openAction(tab, "Make up times", "from", time.Now().UTC().Add(-time.Hour).Format("2006-01-02T15:04"), "reason", "blackout")
 	tab.WaitText(".preview", "0 runs will be queued")
 	expectRefusal(tab, "Nothing was queued")
 	setFields(tab, "reason", "overlap")

@@ -36,6 +36,9 @@ type FailureGroup struct {
 	LastAt model.Time `json:"last_at"`
 	// Jobs lists the jobs of the runs, by name.
 	Jobs []FailedJob `json:"jobs"`
+	// RetryCancelled is true if the latest run had failed, and its retry was cancelled. The field failure then describes
+	// the cancellation.
+	RetryCancelled bool `json:"retry_cancelled,omitempty"`
 }
 
 // FailedJob describes the runs of one job in a group of failures.

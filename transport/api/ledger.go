@@ -51,7 +51,7 @@ type Tally struct {
 	Waiting int `json:"waiting"`
 	// Unaccounted is the number of scheduled times for which neither a fire nor a daily total is recorded.
 	Unaccounted int `json:"unaccounted"`
-	// OtherRuns counts the runs that no schedule started, by the time at which they were requested. The other fields do
+	// OtherRuns counts the runs that neither a schedule nor the time of an upstream run started, by the time at which they were requested. The other fields do
 	// not include them.
 	OtherRuns RunCounts `json:"other_runs,omitzero"`
 }

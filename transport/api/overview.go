@@ -89,6 +89,14 @@ type Bins struct {
 	Active []int `json:"active,omitempty"`
 }
 
+// Values that only a timeline and a grid have.
+const (
+	// StateHealed is the state of a time whose work another run has done.
+	StateHealed = "healed"
+	// ReasonNoWork accompanies the state skipped for an idle run.
+	ReasonNoWork = "no_work"
+)
+
 // Timeline shows past fires and runs on a time axis. For future times, use GET /v1/upcoming.
 type Timeline struct {
 	model.Range
@@ -129,7 +137,8 @@ type TimelineItems struct {
 	// several skipped times, it is the last of these times.
 	End []int64 `json:"end"`
 	// State holds the state of each item: the state of its run, skipped, ran if the run's result was not kept, or an
-	// empty string for an undecided fire without a run.
+	// empty string for an undecided fire without a run. A time that another run has made up is healed, and an idle run is
+	// skipped with the reason no_work.
 	State []string `json:"state"`
 	// Reason holds the reason for each item's state, or an empty string.
 	Reason []string `json:"reason"`
@@ -172,7 +181,7 @@ type GridColumn struct {
 	// RetryWait is the total time between the ends of the run and its retries. The run's duration excludes it.
 	RetryWait model.Duration `json:"retry_wait,omitempty"`
 	// State is the state of the run, skipped, or ran if the run's result was not kept. It is empty for an undecided fire
-	// without a run.
+	// without a run. A time that another run has made up is healed, and an idle run is skipped with the reason no_work.
 	State string `json:"state"`
 	// Reason is the reason for the state, if there is one.
 	Reason string `json:"reason,omitempty"`

@@ -91,6 +91,8 @@ type RecentRun struct {
 	State model.RunState `json:"state"`
 	// EndedAt is the time at which the run ended.
 	EndedAt model.Time `json:"ended_at"`
+	// Idle is true if the run has succeeded without doing any work. It is omitted for an archived run.
+	Idle bool `json:"idle,omitempty"`
 }
 
 // Run is a run with its tasks.

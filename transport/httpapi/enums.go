@@ -22,7 +22,7 @@ var (
 	sourceForms  = []string{api.FormBlock, api.FormSpec}
 	tokenRoles   = []string{model.RoleViewer, model.RoleOperator, model.RoleAdmin, model.RoleCaller, model.RoleWorker}
 	fireOutcomes = []string{model.OutcomeRan, model.OutcomeSkipped}
-	fireStates   = orEmpty(slices.Concat(stringsOf(model.RunStates()), fireOutcomes))
+	fireStates   = orEmpty(slices.Concat(stringsOf(model.RunStates()), fireOutcomes, []string{api.StateHealed}))
 	taskStates   = []model.TaskState{
 		model.TaskWaiting, model.TaskPending, model.TaskRunning, model.TaskSucceeded, model.TaskFailed, model.TaskCancelled, model.TaskUpstreamFailed, model.TaskSkipped,
 	}
@@ -91,6 +91,7 @@ var fieldEnums = map[string][]string{
 		model.AttemptKilled, model.AttemptLost, model.AttemptNever, model.AttemptNotYet, model.AttemptSkipped,
 	},
 	"model.Fire.outcome":          orEmpty(fireOutcomes),
+	"model.Fire.undone":           {model.UndoneFailed, model.UndoneCancelled, model.UndoneMissed, model.UndoneQueued},
 	"model.Fire.reason":           model.Reasons(),
 	"model.Hours.days":            model.Weekdays(),
 	"model.ImportNote.level":      {"warning", "partial", "paused", "left_out"},

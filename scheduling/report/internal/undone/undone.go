@@ -30,6 +30,23 @@ func AddRow(u *model.Undone, v *fsm.View, f *model.Fire) {
 	}
 }
 
+// WayOfRow returns the most serious way in which a time of a row is undone, or "".
+func WayOfRow(v *fsm.View, f *model.Fire) string {
+	var u model.Undone
+	AddRow(&u, v, f)
+	switch {
+	case u.Failed > 0:
+		return model.UndoneFailed
+	case u.Cancelled > 0:
+		return model.UndoneCancelled
+	case u.Missed > 0:
+		return model.UndoneMissed
+	case u.Queued > 0:
+		return model.UndoneQueued
+	}
+	return ""
+}
+
 func addRequest(u *model.Undone, v *fsm.View, b *model.Backfill) {
 	if way := WayOf(v, RowOf(v, b), b); way != "" {
 		u.Add(way, 1, b.Time, b.Time)

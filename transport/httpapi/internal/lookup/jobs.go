@@ -34,7 +34,7 @@ func JobOf(s *report.State, job *model.Job) api.Job {
 // failedRunOfGroup returns the latest run in memory by which a group of a job is failing, or nil.
 func failedRunOfGroup(v *fsm.View, stats *model.JobStats) (latest *model.Run) {
 	for _, t := range stats.Troubles() {
-		if run := v.Run(t.RunID); t.Group.ID != "" && run != nil && run.State == model.RunFailed && (latest == nil || run.EndedAt > latest.EndedAt) {
+		if run := v.Run(t.RunID); t.Group.ID != "" && run != nil && run.IsFailure() && (latest == nil || run.EndedAt > latest.EndedAt) {
 			latest = run
 		}
 	}

@@ -26,6 +26,9 @@ func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) 
 	triggers, badTrigger := decode.ChoicesOf(q, "trigger", model.Triggers()...)
 	chosen := catalog.RunQuery{Jobs: jobs, Range: times, By: catalog.RunTime(by), States: states, Triggers: triggers, Node: q.Get("node"), Reason: q.Get("reason")}
 	chosen.FailureGroup, chosen.StartedBy, chosen.Params = q.Get("failure_group"), q.Get("started_by"), map[string]string{}
+	if chosen.FailureGroup != "" && len(chosen.States) == 0 {
+		chosen.States = catalog.FailureStates()
+	}
 	for _, pair := range q["param"] {
 		name, value, ok := strings.Cut(pair, "=")
 		name = input.Name(name)

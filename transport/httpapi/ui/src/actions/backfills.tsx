@@ -1,29 +1,31 @@
-// Runs for past times: backfill covers any time of a job's schedules, and heal covers the times that were skipped.
+// Runs for past times: backfill covers any time of a job's schedules, and heal covers the times whose work is not done.
 
 import { ApiError, send } from "../api/client";
 import { ownNamespace } from "../api/identity";
-import type { Backfilled, BackfilledJob, Fire, Job, Unqueued } from "../api/schema";
-import { reasonText } from "../components/Badge";
+import type { Backfilled, BackfilledJob, Fire, Job, UndoneTime, Unqueued } from "../api/schema";
+import { Badge, reasonText } from "../components/Badge";
 import { millis, Time } from "../components/Time";
 import { localised } from "../components/Words";
-import { t } from "../i18n/i18n";
+import { t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
 import { jobApi, jobId, jobLabel, url, type Params } from "../urls";
 import { field, type Action } from "./ActionDialog";
-import { Field, optionalField, Select, timeField, TimeField } from "./fields";
+import { Check, Field, optionalField, Select, timeField, TimeField } from "./fields";
 import { givenParams, inNamespaceOf, ParamFields } from "./jobs";
 import { Preview } from "./Preview";
+import { retry } from "./runs";
 
 export const skipReasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "restored"];
 
-/** The preview lists this many jobs, and makes a dry run for at most this many rows of the ledger. */
+/** The preview lists this many jobs and times, and makes a dry run for at most this many rows of the ledger. */
 const maxListed = 10;
 
 function JobTimes({ job }: { job: BackfilledJob }) {
   const id = jobId(job);
   const excluded = Object.values(job.excluded ?? {}).reduce((sum, n) => sum + n, 0);
+  if (!job.first && !job.note && excluded === 0) return null;
   return (
     <p>
       {jobLabel(id)}: <Time at={job.first} job={id} /> – <Time at={job.last} job={id} />{" "}
@@ -32,29 +34,72 @@ function JobTimes({ job }: { job: BackfilledJob }) {
   );
 }
 
-function summaryOf(responses: Backfilled[]) {
-  const sum = (key: "queued" | "left_out") => responses.reduce((all, response) => all + response[key], 0);
+/** What will happen to one time. */
+function TimePlan({ time }: { time: UndoneTime }) {
+  const id = jobId(time);
+  const plan = time.resumes ? t("Its run is resumed.") : t("It gets a new run.");
+  return (
+    <p>
+      <Badge state={time.state} /> {jobLabel(id)} <Time at={time.time} job={id} />{" "}
+      <strong>{time.left_out ? t("Left out:") : plan}</strong> <span lang="en">{localised(time.left_out ?? "", id)}</span>{" "}
+      {time.may_have_run && t("Its result was lost, so its work may have been done.")}
+      {time.fix && (
+        <>
+          <br />
+          <code>{time.fix}</code>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** `again` says whether the person has chosen new runs, which leaves no time undecided. */
+function summaryOf(responses: Backfilled[], again: boolean) {
+  const sum = (key: "queued" | "left_out" | "undecided") => responses.reduce((all, response) => all + (response[key] ?? 0), 0);
+  const [undecided, done] = [sum("undecided"), sum("left_out") - sum("undecided")];
+  const times = responses.flatMap((response) => response.times ?? []).sort((a, b) => Number(!a.left_out) - Number(!b.left_out));
   const jobs = responses.flatMap((response) => response.jobs);
   return (
     <>
       <p>
         <strong>{t("{n} run will be queued.|{n} runs will be queued.", { n: sum("queued") })}</strong>{" "}
-        {sum("left_out") > 0 && t("Times left out because they may have run already: {n}.", { n: sum("left_out") })}
+        {done > 0 && t("Times left out because they may have run already: {n}.", { n: done })}{" "}
+        {undecided > 0 && t("Times that need your decision: {n}.", { n: undecided })}
       </p>
       {jobs.slice(0, maxListed).map((job, i) => (
         <JobTimes key={i} job={job} />
       ))}
       {jobs.length > maxListed && t("and {n} more", { n: jobs.length - maxListed })}
+      {times.slice(0, maxListed).map((time, i) => (
+        <TimePlan key={i} time={time} />
+      ))}
+      {times.length > maxListed && t("Only the first {n} times are listed.", { n: maxListed })}
+      {(undecided > 0 || again) && (
+        <Check
+          key="again"
+          name="again"
+          defaultChecked={again}
+          label={t("Start new runs instead, which also repeat the tasks that have succeeded")}
+        />
+      )}
     </>
   );
 }
 
 const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
 
-function requireQueued({ queued, jobs }: Backfilled): number {
-  if (queued === 0) throw new ApiError(jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
+function requireQueued({ queued, jobs, times }: Backfilled): number {
+  if (queued === 0)
+    throw new ApiError(times?.[0]?.left_out ?? jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
   return queued;
 }
+
+const HealEffect = () => (
+  <p>{t("Makes up each time with the current version, oldest first. A run that has partly succeeded is resumed.")}</p>
+);
+
+/** Whether a job has times of its own: scheduled ones, or those of the jobs that it follows. */
+export const hasTimes = (job: Job) => job.schedules.length > 0 || !!job.after;
 
 const RangeFields = ({ zone }: { zone: string }) => (
   <>
@@ -83,9 +128,10 @@ export function backfill(job: Job): Action {
   const id = jobId(job);
   const zone = zoneFor(id);
   const params = job.spec?.params ?? [];
+  const anew = (form: FormData) => field(form, "times") === "failed" && form.has("again");
   const request = (form: FormData, dryRun: boolean) => {
     const times = field(form, "times");
-    const query = { ...rangeOf(form, zone), again: times === "again", failed: times === "failed", dry_run: dryRun };
+    const query = { ...rangeOf(form, zone), again: times === "again" || anew(form), failed: times === "failed", dry_run: dryRun };
     return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form, params) });
   };
   const perform = (form: FormData) => request(form, false).then(requireQueued);
@@ -107,10 +153,10 @@ export function backfill(job: Job): Action {
           ]}
         />
         <ParamFields params={params} />
-        <Preview dryRun={async (form) => summaryOf([await request(form, true)])} />
+        <Preview dryRun={async (form) => summaryOf([await request(form, true)], anew(form))} />
       </>
     ),
-    targets: job.schedules.length > 0 ? [{ name: jobLabel(id), requires: inNamespaceOf(id), perform }] : [],
+    targets: hasTimes(job) ? [{ name: jobLabel(id), requires: inNamespaceOf(id), perform }] : [],
   };
 }
 
@@ -134,29 +180,32 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
   const all = filter.namespace === "*";
   const request = (form: FormData, dryRun: boolean) => {
     const namespace = optionalField(form, "namespace") ?? filter.namespace;
-    const query = { ...filter, ...rangeOf(form, zone), namespace, reason: field(form, "reason"), dry_run: dryRun };
+    const reason = field(form, "reason");
+    const times = reason === "undone" ? { undone: true } : { reason };
+    const query = { ...filter, ...rangeOf(form, zone), ...times, namespace, again: form.has("again"), dry_run: dryRun };
     return send<Backfilled>("POST", url("/v1/heal", query));
   };
   return {
-    verb: t("Run skipped times"),
+    verb: t("Make up times"),
     effect: queuedText,
     icon: "play",
     body: (
       <>
-        <p>{t("Runs the current version once for each time that was skipped, oldest first.")}</p>
+        <HealEffect />
         {all && (
           <Field name="namespace" label={t("Namespace")} defaultValue={ownNamespace("*")} hint={t("* means all namespaces.")} />
         )}
         <RangeFields zone={zone} />
         <Select
           name="reason"
-          label={t("Reason")}
+          label={t("Times to run")}
           options={[
-            ["", t("Any reason except calendar, shadow and restored")],
-            ...skipReasons.map((reason) => [reason, reasonText(reason)] as const),
+            ["undone", t("Failed, cancelled and missed times")],
+            ["", t("Skipped for any reason except calendar, shadow and restored")],
+            ...skipReasons.map((reason) => [reason, `${word("skipped")}: ${reasonText(reason)}`] as const),
           ]}
         />
-        <Preview dryRun={async (form) => summaryOf([await request(form, true)])} />
+        <Preview dryRun={async (form) => summaryOf([await request(form, true)], form.has("again"))} />
       </>
     ),
     targets: [
@@ -169,38 +218,68 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
   };
 }
 
-function healRow({ namespace, job, reason, scheduled_at: from, until }: Fire, dryRun: boolean) {
-  const to = utcText(millis(until ?? from) + 1);
-  return send<Backfilled>("POST", url("/v1/heal", { namespace, job, reason, from, to, dry_run: dryRun }));
+const hasFailed = ({ undone }: Fire) => undone === "failed" || undone === "cancelled";
+
+/** With `again`, a row gets new runs only if it would otherwise have a time that is left out. */
+async function healRow(fire: Fire, form: FormData, dryRun: boolean) {
+  const { namespace, job, reason, scheduled_at: from, until } = fire;
+  const query = {
+    namespace,
+    job,
+    from,
+    to: utcText(millis(until ?? from) + 1),
+    ...(hasFailed(fire) ? { undone: true } : { reason }),
+  };
+  const request = (more: Params) => send<Backfilled>("POST", url("/v1/heal", { ...query, ...more }));
+  const again = form.has("again") && !!(await request({ dry_run: true })).undecided;
+  return request({ again, dry_run: dryRun });
 }
 
 /** Heals rows of the ledger. */
-export function heal(fires: Fire[]): Action {
-  const skipped = fires.filter((fire) => !fire.archived && fire.outcome === "skipped" && (fire.healed ?? 0) < (fire.count ?? 1));
-  const n = skipped.reduce((sum, fire) => sum + (fire.count ?? 1) - (fire.healed ?? 0), 0);
+function heal(fires: Fire[]): Action {
+  const timesLeft = (fire: Fire) => (fire.count ?? 1) - (fire.healed ?? 0);
+  const open = fires.filter(
+    (fire) => hasFailed(fire) || (fire.outcome === "skipped" && fire.undone !== "queued" && timesLeft(fire) > 0),
+  );
   return {
-    verb: t("Run skipped times"),
+    verb: t("Make up times"),
     effect: queuedText,
     icon: "play",
     body: (
       <>
-        <p>{t("Runs the current version once for each time that was skipped, oldest first.")}</p>
-        {skipped.some((fire) => fire.reason === "restored") && (
+        <HealEffect />
+        {open.some((fire) => fire.reason === "restored") && (
           <p>
             <strong>{t("Times that a restore skipped may have run. Check that before you run them.")}</strong>
           </p>
         )}
-        {skipped.length > maxListed ? (
-          <p>{t("Up to {n} runs will be queued.", { n })}</p>
+        {open.length > maxListed ? (
+          <p>{t("Up to {n} runs will be queued.", { n: open.reduce((sum, fire) => sum + Math.max(timesLeft(fire), 1), 0) })}</p>
         ) : (
-          <Preview dryRun={async () => summaryOf(await Promise.all(skipped.map((fire) => healRow(fire, true))))} />
+          <Preview
+            dryRun={async (form) =>
+              summaryOf(await Promise.all(open.map((fire) => healRow(fire, form, true))), form.has("again"))
+            }
+          />
         )}
       </>
     ),
-    targets: skipped.map((fire) => ({
+    targets: open.map((fire) => ({
       name: `${jobLabel(jobId(fire))} ${timeText(millis(fire.scheduled_at), zoneFor(jobId(fire)))}`,
       requires: inNamespaceOf(jobId(fire)),
-      perform: () => healRow(fire, false).then(requireQueued),
+      perform: (form) => healRow(fire, form, false).then(requireQueued),
     })),
   };
 }
+
+/** The actions that make up rows of the ledger. Only a retry keeps the parameters that an upstream run has given. */
+export const makeUpActions = (fires: Fire[]): Action[] => [
+  heal(fires.filter((fire) => !fire.upstream?.had_params)),
+  retry(
+    fires.flatMap((fire) =>
+      fire.upstream?.had_params && hasFailed(fire) && fire.run_id && fire.result
+        ? { ...fire, id: fire.run_id, state: fire.result }
+        : [],
+    ),
+  ),
+];

@@ -3,7 +3,7 @@ import { t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
 import { runPage, type JobId } from "../urls";
-import { lookOf } from "./states";
+import { lookOf, shownState } from "./states";
 import { millis } from "./Time";
 
 /** The number of results that a strip has room for; see table.css. */
@@ -13,7 +13,8 @@ export const stripLength = 10;
 export function ResultStrip({ job, runs = [] }: { job: JobId; runs?: RecentRun[] }) {
   return (
     <span class="strip" role="group" aria-label={t("Recent results")}>
-      {runs.toReversed().map(({ id, state, ended_at: ended }) => {
+      {runs.toReversed().map((run) => {
+        const [id, state, ended] = [run.id, shownState(run), run.ended_at];
         const label = `${word(state)} · ${timeText(millis(ended), zoneFor(job))}`;
         return (
           <a

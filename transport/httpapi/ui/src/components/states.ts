@@ -35,8 +35,11 @@ const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" "
 /** What is not listed has not happened yet. */
 export const lookOf = (state: string): { tone: Tone; icon: IconName } => byState.get(state) ?? { tone: "idle", icon: "ring" };
 
-/** Whether a reason or cause skips times that were never to run. These are no trouble. */
-export const isPlanned = (reason?: string) => reason === "shadow" || reason === "calendar";
+/** The state of a run as people see it: an idle run has succeeded, but is shown as skipped. */
+export const shownState = (run: { state: string; idle?: boolean }) => (run.idle ? "skipped" : run.state);
+
+/** Whether a reason or cause skips times that were never to run, or had nothing to do. These are no trouble. */
+export const isPlanned = (reason?: string) => reason === "shadow" || reason === "calendar" || reason === "no_work";
 
 /** The one word for a due time: a skip stands out as "missed" if nothing meant it to be skipped. */
 export const outcomeOf = (state: string, reason?: string) =>

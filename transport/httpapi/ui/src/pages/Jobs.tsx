@@ -5,6 +5,7 @@ import { pause, release, resume, start } from "../actions/jobs";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";
+import { shownState } from "../components/states";
 import { filtered, Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { Icon } from "../components/Icon";
 import { JobLink } from "../components/Links";
@@ -91,7 +92,7 @@ function LastRun({ job }: { job: Job }) {
     <span class="spaced">
       <ResultStrip job={jobId(job)} runs={job.recent} />
       <a class="quiet" href={runPage(run.id)}>
-        <span class="unseen">{word(run.state)} </span>
+        <span class="unseen">{word(shownState(run))} </span>
         <Relative at={run.ended_at} job={jobId(job)} />
       </a>
     </span>

@@ -9,6 +9,7 @@ import { HistoryTable, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
 import { RangeFilter } from "../components/RangeFilter";
 import { dueOf, RunDuration } from "../components/RunDuration";
+import { shownState } from "../components/states";
 import { tightTimeWidth, type Column } from "../components/Table";
 import { millis, Time } from "../components/Time";
 import { OutcomeCause, starterText } from "../components/Words";
@@ -20,8 +21,30 @@ import { jobId, runPage } from "../urls";
 /** A run that is given to a node ahead of its time does not wait: it is committed. */
 export function RunState({ run }: { run: RunRecord }) {
   if (run.delayed_until) return <Badge state="delayed" />;
-  return <Badge state={run.state === "pending" && millis(run.scheduled_at) > clusterTime() ? "committed" : run.state} />;
+  return <Badge state={run.state === "pending" && millis(run.scheduled_at) > clusterTime() ? "committed" : shownState(run)} />;
 }
+
+function RunCause({ run }: { run: RunRecord }) {
+  return (
+    <>
+      {run.side && (
+        <>
+          <span class="tag" title={sideRunText()}>
+            {t("side run")}
+          </span>{" "}
+        </>
+      )}
+      {run.idle
+        ? word("no_work")
+        : (!run.side || (run.failure ?? run.cause ?? run.reason)) && <OutcomeCause of={run} job={jobId(run)} />}
+    </>
+  );
+}
+
+export const sideRunText = () =>
+  t(
+    "This is a side run, because it was given other parameters. Its success starts no follower, satisfies no wait, and ends no other failure.",
+  );
 
 export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Run"), width: 134, show: "minor", cell: (run) => <RunLink id={run.id} /> },
@@ -44,7 +67,7 @@ export const runColumns = (): Column<RunRecord>[] => [
     cell: (run) => <span title={`${starterText(run)}\n${t("Trigger")}: ${word(run.trigger)}`}>{starterText(run)}</span>,
   },
   { title: t("Nodes"), width: 120, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
-  { title: t("Cause"), least: 220, cell: (run) => <OutcomeCause of={run} job={jobId(run)} /> },
+  { title: t("Cause"), least: 220, cell: (run) => <RunCause run={run} /> },
 ];
 
 /** In a list of only failed runs, the cause gets the room of the state. */
@@ -98,12 +121,16 @@ export function Runs() {
         />
         <RangeFilter />
         <FixedFilter name="by" label={t("Period applies to")} text={param("by") === "ended" ? t("End of the run") : undefined} />
-        <FixedFilter name="failure_group" label={t("Cause")} text={t("One group of failures")} />
+        <FixedFilter
+          name="failure_group"
+          label={t("Cause")}
+          text={param("failure_group") === "any" ? t("Failures") : t("One group of failures")}
+        />
       </Filters>
       <HistoryTable
         list={runs}
         label={t("Runs")}
-        columns={param("state") === "failed" ? failedRunColumns() : runColumns()}
+        columns={param("state") === "failed" || param("failure_group") ? failedRunColumns() : runColumns()}
         keyOf={(run) => run.id}
         selection={selection}
         empty={t("No run matches the filter.")}

@@ -69,6 +69,7 @@ function Times({ change }: { change: TimeChange }) {
         [t("Last run"), time(change.last_run)],
         [t("Next run before the change"), time(change.old_next)],
         [t("Next run after the change"), time(change.new_next)],
+        [t("Will be recorded as missed"), change.missed && time(change.missed)],
       ]}
     />
   );

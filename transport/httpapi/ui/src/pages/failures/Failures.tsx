@@ -26,7 +26,7 @@ const groupsPerPage = 50;
 function RunCount({ report, filter, children }: { report: Report; filter?: Params; children: string }) {
   if (report.truncated) return <span>{children}</span>;
   const jobs = { ns: param("ns"), job: param("job"), q: param("q"), label: params("label") };
-  const runs = { ...jobs, state: "failed", by: "ended", from: report.from, to: report.to, ...filter };
+  const runs = { ...jobs, failure_group: "any", by: "ended", from: report.from, to: report.to, ...filter };
   return <a href={url("/ui/runs", runs)}>{children}</a>;
 }
 
@@ -56,8 +56,13 @@ function Group({ report, group }: { report: Report; group: FailureGroup }) {
   const open = param("open") === id;
   const failing = jobs.filter(({ failing }) => failing).map(runOf);
   const retryAll = failing.length > 1 && <ActionButton action={{ ...retry(failing), verb: t("Retry all failing jobs") }} />;
+  const cause = failure ? <OutcomeCause of={group} job={job} /> : t("No cause was recorded");
   return (
-    <Card title={failure ? <OutcomeCause of={group} job={job} /> : t("No cause was recorded")} actions={retryAll} class="failure">
+    <Card
+      title={group.retry_cancelled ? t("The run failed, and its retry was cancelled") : cause}
+      actions={retryAll}
+      class="failure"
+    >
       <p class="spaced muted">
         <RunCount report={report} filter={{ failure_group: id }}>
           {runsText(group.runs)}

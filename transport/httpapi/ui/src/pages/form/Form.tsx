@@ -80,6 +80,37 @@ function General({ spec, change, problemsOf, isNew }: SectionProps & { isNew: bo
   );
 }
 
+const needsAfterWhen = ({ after = [], schedules = [] }: JobSpec) => after.length > (schedules.length > 0 ? 0 : 1);
+
+/** The settings of a follower. */
+function Upstream({ spec, change, inherited }: SectionProps & { inherited?: string }) {
+  if (!spec.after?.length) return null;
+  const rules = {
+    "": needsAfterWhen(spec) ? t("Choose one") : t("Default: after every success"),
+    same_day: t("Once for each day on which all have succeeded"),
+    all: t("When each has succeeded since the last run"),
+    any: t("After every success"),
+  };
+  // Only same_day may have an after_timezone.
+  const choose = (when: string) =>
+    change({ after_when: (when || undefined) as JobSpec["after_when"], after_timezone: undefined });
+  return (
+    <Card title={`${t("Runs after")} ${spec.after.join(", ")}`}>
+      <Item title={t("Runs after")} problems={[]}>
+        <Select label={t("Start a run")} name="after_when" value={spec.after_when ?? ""} options={rules} onChange={choose} />
+        <Input
+          label={t("Time zone")}
+          name="job-timezone"
+          list="zones"
+          placeholder={inherited ?? (spec.schedules?.length ? undefined : t("Inherited from the upstream run"))}
+          value={spec.timezone}
+          onChange={(timezone) => change({ timezone: timezone || undefined })}
+        />
+      </Item>
+    </Card>
+  );
+}
+
 interface Props {
   job: string;
   reload: () => void;
@@ -126,6 +157,7 @@ function Fields({ job, original, reload, changed }: Props & { original: Draft })
     navigate(jobPage(jobId(reviewed.plan?.jobs[0]?.job ?? { namespace: "", name: "" })));
   };
   const conflict = outdated ? t("The job was changed or deleted after you opened it, so this form cannot be saved.") : "";
+  const undecided = needsAfterWhen(spec) && !spec.after_when ? t("Choose which successes of the upstream jobs start a run.") : "";
   const invalid = invalidInputs.value > 0 ? t("Correct the marked fields.") : "";
   return (
     <>
@@ -141,6 +173,7 @@ function Fields({ job, original, reload, changed }: Props & { original: Draft })
       <div class="columns uneven job-form">
         <div class="stack" key={removals}>
           <General {...section} isNew={base === 0} />
+          <Upstream {...section} inherited={inherited} />
           <Schedules {...section} inherited={inherited} />
           <Tasks {...section} />
           <Placement {...section} />
@@ -151,7 +184,13 @@ function Fields({ job, original, reload, changed }: Props & { original: Draft })
           spec={spec}
           reviewed={reviewed}
           base={base}
-          blocked={conflict || invalid || unknown || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
+          blocked={
+            conflict ||
+            invalid ||
+            undecided ||
+            unknown ||
+            (blank ? t("Enter a name for the job, and the work of each task.") : "")
+          }
           onSaved={saved}
           onDiscard={edited && discard}
         />

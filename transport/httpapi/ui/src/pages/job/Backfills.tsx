@@ -1,5 +1,5 @@
 import { ActionButton } from "../../actions/ActionDialog";
-import { backfill, cancelBackfills, healPeriod } from "../../actions/backfills";
+import { backfill, cancelBackfills, hasTimes, healPeriod } from "../../actions/backfills";
 import type { BackfillState } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { RunLink } from "../../components/Links";
@@ -23,7 +23,7 @@ export function Backfills({ id, job }: TabProps) {
   const actions = job && (
     <>
       <ActionButton action={backfill(job)} />
-      {job.schedules.length > 0 && <ActionButton action={healPeriod({ namespace, job: name }, jobLabel(id), zoneFor(id))} />}
+      {hasTimes(job) && <ActionButton action={healPeriod({ namespace, job: name }, jobLabel(id), zoneFor(id))} />}
       {mayBeQueued && <ActionButton action={cancelBackfills(id)} />}
     </>
   );

@@ -210,7 +210,7 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
       title: t("Cause"),
       cell: (column) => (
         <OutcomeCause
-          of={column.state === "failed" || column.state === "cancelled" ? { failure: column.cause } : column}
+          of={["failed", "cancelled", "healed"].includes(column.state) ? { failure: column.cause } : column}
           job={id}
         />
       ),

@@ -99,6 +99,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
         [t("Version"), job.version],
         [afterTitle(job.after_when), links(job.after)],
+        [t("Time zone"), job.after && job.schedules.length === 0 && (job.spec?.timezone ?? t("Inherited from the upstream run"))],
         [t("Followed by"), links(job.followed_by)],
         ...definitionFacts(job),
         [t("Labels"), job.labels && <Labels of={job.labels} to={(label) => url("/ui/jobs", { label })} />],

@@ -4,6 +4,7 @@ import { RunLink } from "../../components/Links";
 import { Card, Empty, Failure } from "../../components/Page";
 import { dueOf } from "../../components/RunDuration";
 import { millis } from "../../components/Time";
+import { shownState } from "../../components/states";
 import { Graph, type GraphTask } from "../../graph/Graph";
 import { causeSentence } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
@@ -70,7 +71,7 @@ export function JobGraph({ id, job }: TabProps) {
         <option value="">{t("Latest run")}</option>
         {runs.map((each) => (
           <option key={each.id} value={each.id}>
-            {timeText(millis(dueOf(each)), zoneFor(id))} · {word(each.state)}
+            {timeText(millis(dueOf(each)), zoneFor(id))} · {word(shownState(each))}
           </option>
         ))}
       </select>

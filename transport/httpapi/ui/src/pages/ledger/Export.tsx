@@ -23,6 +23,11 @@ const fields = [
   "started_at",
   "ended_at",
   "run_id",
+  "no_work",
+  "healed",
+  "healed_by",
+  "heal_result",
+  "undone",
 ] as const;
 
 const rowOf = (fire: Fire) => [...fields.map((name) => ({ count: 1, ...fire })[name]), (fire.failure ?? fire.cause)?.text];

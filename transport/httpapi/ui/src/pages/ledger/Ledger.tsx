@@ -1,7 +1,7 @@
 import { ActionButton, BulkActions } from "../../actions/ActionDialog";
-import { heal, healPeriod, skipReasons } from "../../actions/backfills";
+import { healPeriod, makeUpActions, skipReasons } from "../../actions/backfills";
 import type { Fire } from "../../api/schema";
-import { Badge, Outcome } from "../../components/Badge";
+import { Outcome } from "../../components/Badge";
 import { chosenNamespace, Filters, jobFilter, JobFilters, WordFilter } from "../../components/Filters";
 import { pastJobColumn, RunLink } from "../../components/Links";
 import { Page } from "../../components/Page";
@@ -18,7 +18,7 @@ import { clusterTime } from "../../time/clock";
 import { zoneFor } from "../../time/zone";
 import { jobId } from "../../urls";
 import { Export } from "./Export";
-import { FireDialog, fireKey } from "./FireDialog";
+import { FireDialog, fireKey, MakeUp } from "./FireDialog";
 
 const keyOf = (fire: Fire) => fireKey(jobId(fire), fire.scheduled_at);
 
@@ -29,11 +29,12 @@ function stateOf({ outcome, result, scheduled_at: due, started_at: started }: Fi
 }
 
 function FireOutcome({ fire }: { fire: Fire }) {
+  const idle = fire.result === "succeeded" && fire.no_work;
   return (
     <span class="spaced">
-      <Outcome state={stateOf(fire)} reason={fire.reason} />
+      <Outcome state={idle ? "skipped" : stateOf(fire)} reason={idle ? "no_work" : fire.reason} />
       {fire.count !== undefined && fire.count > 1 && <a href={withParams({ open: keyOf(fire) })}>×{count(fire.count)}</a>}
-      {!!fire.healed && <Badge state="healed" />}
+      <MakeUp fire={fire} />
     </span>
   );
 }
@@ -49,7 +50,7 @@ const columns = (): Column<Fire>[] => [
     ),
   },
   pastJobColumn(),
-  { title: t("Outcome"), width: 220, cell: (fire) => <FireOutcome fire={fire} /> },
+  { title: t("Outcome"), width: 290, cell: (fire) => <FireOutcome fire={fire} /> },
   { title: t("Cause"), least: 200, cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
     title: t("Duration"),
@@ -79,7 +80,7 @@ export function Ledger() {
   const selection = useSelection(fires, keyOf);
   const actions = (
     <>
-      <BulkActions selection={selection} actions={[heal(selection.rows)]} />
+      <BulkActions selection={selection} actions={makeUpActions(selection.rows)} />
       {selection.rows.length === 0 && <ActionButton action={healPeriod(jobFilter(), filterText(), zoneFor())} />}
       <Export filter={filter} />
     </>

@@ -17,7 +17,7 @@ import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
 import { jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
-import { RunState } from "../Runs";
+import { RunState, sideRunText } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptList } from "./AttemptList";
 import { isLarge } from "./choose";
@@ -131,6 +131,7 @@ function Details({ run }: { run: ApiRun }) {
           {t("Late result: {text}", { text: run.late_result.text })}
         </Notice>
       )}
+      {run.side && <Notice tone="info">{sideRunText()}</Notice>}
       <Marks run={run} />
       <Trouble run={run} />
       <Waits run={run} />

@@ -136,6 +136,7 @@ export function Timeline() {
       <Legend
         states={[
           "succeeded",
+          "healed",
           "failed",
           "skipped",
           "skipped_as_planned",

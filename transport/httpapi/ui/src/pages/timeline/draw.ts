@@ -47,6 +47,7 @@ export const looks: Record<string, [Shape, keyof Colours]> = {
   due: ["ring", "idle"],
   will_skip: ["hollow diamond", "warn"],
   succeeded: ["dot", "good"],
+  healed: ["diamond", "good"],
   cancelled: ["dash", "idle"],
   skipped_as_planned: ["hollow diamond", "idle"],
   skipped: ["diamond", "warn"],
