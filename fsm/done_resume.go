@@ -144,7 +144,6 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (t
 			continue
 		}
 		kept, hasWork := step.action == model.RetryKeeps && rt.State == model.TaskSucceeded, v.taskHasDoneWork(run, rt)
-		cleansUp := isCleanup(t) || t.RunIf == model.RunIfAllDone
 		switch {
 		case kept && step.changed:
 			return t.Name, "task " + t.Name + " has changed since it succeeded"
@@ -152,7 +151,7 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (t
 			return t.Name, "task " + t.Name + " is sensitive, so its result may have expired"
 		case kept && hasWork:
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], t.Name)
-		case cleansUp && step.hangs > 0 && rt.StartedAt != 0 && keptBefore[t.Name] != "":
+		case hasCleanedUp(&step, rt) && keptBefore[t.Name] != "":
 			return keptBefore[t.Name], fmt.Sprintf("task %s has run since task %s succeeded, and may have undone it", t.Name, keptBefore[t.Name])
 		case hasWork && (step.action == model.RetryRepeats || t.CallsJob() && step.changed):
 			return t.Name, "the work that has succeeded in task " + t.Name + " would run again"
@@ -163,6 +162,11 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (t
 		}
 	}
 	return "", ""
+}
+
+// hasCleanedUp reports whether a task has run after the failure of a task that the retry repeats.
+func hasCleanedUp(step *retryStep, rt *model.RunTask) bool {
+	return (isCleanup(step.task) || step.task.RunIf == model.RunIfAllDone) && step.hangs > 0 && rt.StartedAt != 0
 }
 
 // whyCallsAreUnsafe is findUnsafeStep for the called runs that the retry of a task would resume.

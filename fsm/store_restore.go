@@ -87,16 +87,8 @@ func (s *restoration) adapt(obj any) {
 		}
 		row.TimesDue, row.DueSince = 0, 0 // runs may have succeeded since
 	case *model.Backfill:
-		if row.Queued && s.own.supports(model.FeatureResumingHeals) { // a heal asks the archive whether it has run since
-			row.Queued, row.Given, row.Uncounted = false, nil, row.Uncounted || row.IsSide() && row.RunID == ""
-			if row.RunID == "" {
-				row.Result, row.EndedAt, row.NoWork = model.RunCancelled, row.RequestedAt, true
-			}
-		} else if row.Queued { // it may have run since
-			row.Queued, row.Result = false, model.RunCancelled
-			if s.own.supports(model.FeatureHealUndone) {
-				row.EndedAt = 0 // UndoneAs recognizes such a request by this
-			}
+		if row.Queued {
+			s.unqueue(row)
 		}
 	case *Follow:
 		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since
@@ -114,6 +106,23 @@ func (s *restoration) adapt(obj any) {
 			row.Pending, row.Open = 0, 0
 		}
 	}
+}
+
+// unqueue cancels a request that was queued in the backup, because its time may have run since.
+func (s *restoration) unqueue(b *model.Backfill) {
+	b.Queued = false
+	if !s.own.supports(model.FeatureResumingHeals) {
+		b.Result = model.RunCancelled
+		if s.own.supports(model.FeatureHealUndone) {
+			b.EndedAt = 0 // UndoneAs recognizes such a request by this
+		}
+		return
+	}
+	// The time stays undone, and a heal asks the archive whether it has run.
+	if b.RunID == "" {
+		b.Result, b.EndedAt, b.NoWork, b.Uncounted = model.RunCancelled, b.RequestedAt, true, b.IsSide()
+	}
+	b.Given = nil
 }
 
 func isHistory(table table) bool {

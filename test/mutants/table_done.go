@@ -34,7 +34,7 @@ var doneMutants = []mutant{
 	},
 	{
 		name: "resume-after-cleanup", promise: "P14", breaks: "a heal keeps a task that a cleanup has undone",
-		edits: []edit{{"fsm/done_resume.go", "case cleansUp && step.hangs > 0", "case cleansUp && false && step.hangs > 0"}},
+		edits: []edit{{"fsm/done_resume.go", "&& step.hangs > 0 && rt.StartedAt != 0", "&& step.hangs < 0 && rt.StartedAt != 0"}},
 		test:  "TestAHealLeavesOutWhatIsUnsafeToResume", in: "./fsm",
 	},
 	{
