@@ -20,6 +20,6 @@ type edit struct{ file, old, new string }
 // mutants returns the whole table.
 func mutants() []mutant {
 	return slices.Concat(stateMutants, storeMutants, raftMutants, leaderMutants, startMutants, processMutants, apiMutants, answerMutants,
-		alertMutants, handlerMutants, importMutants, nodeMutants, scalingMutants, lostNodeMutants, operationsMutants, originMutants, followerMutants, teamMutants,
+		alertMutants, handlerMutants, importMutants, nodeMutants, scalingMutants, lostNodeMutants, operationsMutants, originMutants, followerMutants, madeUpMutants, teamMutants,
 		loadMutants, doneMutants, workerMutants, pipelineMutants, outageMutants)
 }
