@@ -33,7 +33,7 @@ func (s *State) forDrawing(jobs model.Selector, r model.Range) *State {
 func (s *State) scanItems(jobs model.Selector, r model.Range, yield func(*archive.Entry) bool) {
 	more := true
 	visit := func(e *archive.Entry) bool {
-		more = more && (e.HasFollowerRun() || yield(e)) // a follower's run is an item itself
+		more = more && yield(e)
 		return more
 	}
 	if keys := s.archivedJobs(jobs, r.From, firesLeftUntil); len(keys) > 0 {
@@ -59,7 +59,7 @@ func (s *State) eachArchivedItem(jobs model.Selector, r model.Range, visit func(
 		class := e.Class()
 		return item{
 			job: job.ID, due: e.Times[catalog.Scheduled], failed: class.Result() == model.RunFailed, skipped: class.Outcome() == model.OutcomeSkipped,
-			asPlanned: model.SkipKindOf(class.Reason()).Routine(), archived: e,
+			asPlanned: model.SkipKindOf(class.Reason()).Routine(), hidden: e.HasFollowerRun(), archived: e,
 		}, true
 	}
 	var many []archive.Entry // counting them requires their rows
@@ -76,10 +76,7 @@ func (s *State) eachArchivedItem(jobs model.Selector, r model.Range, visit func(
 	}
 	for i, record := range s.archived().Load(many, false) {
 		if it, known := itemOf(&many[i]); known && record.Fire != nil {
-			it.many, it.loaded = true, record.Fire
-			if s.isMadeUp(record.Fire) {
-				it.skipped, it.asPlanned = false, false
-			}
+			it.many, it.loaded, it.madeUp = true, record.Fire, s.isMadeUp(record.Fire)
 			visit(it)
 		}
 	}

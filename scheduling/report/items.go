@@ -18,6 +18,8 @@ type item struct {
 	failed, skipped, many bool
 	// active is set for a run that is pending or running.
 	asPlanned, active bool
+	// hidden is set for a follower's row, which is not drawn because its run is an item too.
+	hidden, madeUp bool
 	// An item in memory has either fire or run.
 	fire ledger.Entry
 	run  *model.Run
@@ -52,17 +54,14 @@ func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
 func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for f := range rows {
-			if f.HasFollowerRun() { // that run is an item
-				continue
-			}
 			asPlanned := model.SkipKindOf(f.Class.Reason()).Routine()
 			// A row of an old log format has no result even after its run has ended, so the run itself decides.
 			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)
 			failed, skipped := f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped
-			if (f.Healed || failed && s.Backfill(f.JobKey(), f.At) != nil) && s.isMadeUp(f.Row()) {
-				failed, skipped, asPlanned = false, false, false
-			}
-			if !yield(item{job: f.Job, due: f.At, failed: failed, skipped: skipped, many: f.Many, asPlanned: asPlanned, active: active, fire: f.Entry}) {
+			it := item{job: f.Job, due: f.At, failed: failed, skipped: skipped, many: f.Many, asPlanned: asPlanned, active: active, fire: f.Entry}
+			it.hidden = f.HasFollowerRun()
+			it.madeUp = (f.Healed || failed && s.Backfill(f.JobKey(), f.At) != nil) && s.isMadeUp(f.Row())
+			if !yield(it) {
 				return
 			}
 		}
@@ -152,7 +151,13 @@ func (it item) countIn(bins *api.Bins, r model.Range) (times int) {
 }
 
 func (it item) add(bins *api.Bins, i, n int) {
+	if it.hidden {
+		return
+	}
 	bins.All[i] += n
+	if it.madeUp {
+		return
+	}
 	if it.failed {
 		bins.Failed[i] += n
 	}

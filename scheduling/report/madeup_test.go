@@ -52,4 +52,5 @@ func TestAFollowersRunIsCountedOnce(t *testing.T) {
 	total := w.state().Account(selectorOf(follower.Key()), model.Range{})
 	jobs, _ := w.state().JobAccounts(selectorOf(follower.Key()), model.Range{}, model.JobKey{}, 1)
 	same(t, "times, and other runs in both accounts", []int{total.Due, total.OtherRuns.Runs, jobs[0].OtherRuns.Runs}, []int{3, 0, 0})
+	same(t, "rows that the summary links to", w.state().Summary(selectorOf(follower.Key()), model.Day).Due.Rows, 3)
 }

@@ -251,7 +251,7 @@ func (t *timeline) addBatchByNode(batch []item) {
 
 func (t *timeline) add(row int, it item) {
 	it.countIn(t.answer.Rows[row].Bins, t.Range)
-	if t.hasItems() {
+	if t.hasItems() && !it.hidden {
 		t.kept = append(t.kept, placed{row, it})
 	}
 }

@@ -39,7 +39,7 @@ function Counts({ summary: { from, to, due, skipped, failed_runs: failed } }: { 
   return (
     <>
       <LedgerLink {...due} to={url("/ui/ledger", period)} text={t("{n} were due", { n: due.times })} />
-      <a href={url("/ui/runs", { state: "failed", by: "ended", ...period })}>{t("{n} failed", { n: failed })}</a>
+      <a href={url("/ui/runs", { failure_group: "any", by: "ended", ...period })}>{t("{n} failed", { n: failed })}</a>
       <LedgerLink
         {...skipped}
         to={url("/ui/ledger", { outcome: "skipped", ...period })}
