@@ -174,7 +174,7 @@ func (e *explanation) failedWaits(times []api.UndoneTime) {
 		if cause == nil { // the latest run has left memory
 			cause = cmp.Or(e.WithPastTime(e.job.Key, u.Time).Fire(e.job.Key, u.Time), &model.Fire{}).Failure
 		}
-		if cause == nil || u.RunID == e.answer.RunID {
+		if cause == nil || u.RunID == e.answer.RunID || u.LeftOut != "" {
 			continue
 		}
 		if t := e.job.Version.Task(cause.Task); t != nil && t.Driver == model.DriverWait {
