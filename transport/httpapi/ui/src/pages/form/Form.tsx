@@ -92,8 +92,7 @@ function Upstream({ spec, change, inherited }: SectionProps & { inherited?: stri
     any: t("After every success"),
   };
   // Only same_day may have an after_timezone.
-  const choose = (when: string) =>
-    change({ after_when: (when || undefined) as JobSpec["after_when"], after_timezone: undefined });
+  const choose = (when: string) => change({ after_when: when || undefined, after_timezone: undefined });
   return (
     <Card title={`${t("Runs after")} ${spec.after.join(", ")}`}>
       <Item title={t("Runs after")} problems={[]}>
