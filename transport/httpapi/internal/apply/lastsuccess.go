@@ -47,19 +47,25 @@ func checkSharedLastSuccess(v *fsm.View, jobs []model.JobSpec) error {
 	}
 	var wrong []api.Diagnostic
 	for _, key := range slices.SortedFunc(maps.Keys(affected), catalog.CompareKeys) {
-		for user := range v.Users(key.Namespace, key.Name) {
-			for _, link := range v.LatestVersion(user).Spec().Links() {
-				if edited[user] == nil && link.Kind == model.LinkCall && link.To == key {
-					calls[key] = append(calls[key], link)
-				}
-			}
-		}
+		calls[key] = append(calls[key], storedCalls(v, key, edited)...)
 		if sharers := sharersOfLastSuccess(loader(key), calls[key]); sharers != "" && len(wrong) < maxDiagnostics {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s would share one run.last_success, "+
 				"so the success of one would make another miss data: use run.task_last_success, which is kept for each set of params", key, sharers)})
 		}
 	}
 	return respond.Refused(wrong)
+}
+
+// storedCalls returns the calls of a job from the jobs that are not edited.
+func storedCalls(v *fsm.View, called model.JobKey, edited map[model.JobKey]*model.JobSpec) (calls []model.Link) {
+	for user := range v.Users(called.Namespace, called.Name) {
+		for _, link := range v.LatestVersion(user).Spec().Links() {
+			if edited[user] == nil && link.Kind == model.LinkCall && link.To == called {
+				calls = append(calls, link)
+			}
+		}
+	}
+	return calls
 }
 
 // isStored reports whether a job's latest version has the given content.
