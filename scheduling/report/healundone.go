@@ -198,7 +198,7 @@ func (s *State) CountUndone(jobs model.Selector, r model.Range, ways ...string) 
 // UnscheduledFailures counts the failed runs of a request's range that have no time in the ledger, and that no other run
 // has repeated. It counts at most maxTimes archived runs.
 func (s *State) UnscheduledFailures(req MakeUpRequest) (count int) {
-	q := catalog.RunQuery{Jobs: req.Jobs, Range: req.Range, States: []model.RunState{model.RunFailed}, Node: req.Node, Triggers: unscheduled}
+	q := catalog.RunQuery{Jobs: req.Jobs, Range: req.Range, States: catalog.FailureStates(), FailureGroup: catalog.AnyFailure, Node: req.Node, Triggers: unscheduled}
 	var runs []*model.Run
 	if keys := s.archivedJobs(req.Jobs, req.From, runsLeftUntil); len(keys) > 0 {
 		runs, _ = s.archived().Runs(keys, &q, 0, maxTimes)

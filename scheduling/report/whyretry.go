@@ -39,7 +39,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	switch m := fsm.PlanResume(e.View, r, e.Now); {
 	case m.Task != "" && refusal == "" && r.Caller == nil:
 		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe)
-		e.suggestChoices(fromTaskCommand(m), retryLatestCommand(r))
+		e.suggestChoices(output, fromTaskCommand(m), retryLatestCommand(r))
 	case calls.obstacle != "" && refusal == "":
 		if !calls.ownVersionMayFail {
 			output += e.text("To retry it with version %d: rota retry %s. ", r.Version, r.ID)

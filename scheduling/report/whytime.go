@@ -141,7 +141,7 @@ func (e *explanation) suggestHeal(f *model.Fire, at model.Time, command string, 
 		e.suggest("First check whether it ran before the restore. If it did not: %s", withAgain(command))
 	case undecided:
 		e.line("A heal leaves out %s, because %s", at.Seconds(), plan.Listed[0].LeftOut)
-		e.suggestChoices("", withAgain(command))
+		e.suggestChoices("", "", withAgain(command))
 	case count <= 1:
 		e.suggest("To run it now: %s", command)
 	default:

@@ -116,20 +116,20 @@ func (e *explanation) needsDecision(t *api.UndoneTime) {
 	if t.NeedsParams {
 		e.suggestMakeUp(t.Fix)
 	} else {
-		e.suggestChoices(t.Fix, withAgain(e.healCommand(t.Time)))
+		e.suggestChoices("", t.Fix, withAgain(e.healCommand(t.Time)))
 	}
 }
 
-// suggestChoices names two commands that may repeat work. The first one may be empty.
-func (e *explanation) suggestChoices(continues, startsOver string) {
+// suggestChoices names two commands that may repeat work, after the text intro. The first command may be empty.
+func (e *explanation) suggestChoices(intro, continues, startsOver string) {
 	text := e.text("Decide what may run again. To run everything again: %s", startsOver)
 	if continues != "" {
 		text = e.text("Decide what may run again. To continue the run: %s. To run everything again: %s", continues, startsOver)
 	}
 	if e.suggestion == "" {
-		e.suggest("%s", text)
+		e.suggest("%s", intro+text)
 	} else {
-		e.answer.Lines = append(e.answer.Lines, text)
+		e.answer.Lines = append(e.answer.Lines, intro+text)
 	}
 }
 

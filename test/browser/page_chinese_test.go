@@ -40,7 +40,7 @@ func testChineseCauses(t *testing.T, s *scene, _ []view) {
 	tab.Click("main summary")
 	tab.WaitText(".explanation p", "data/daily-report 失败，耗时")
 	tab.WaitText(".explanation [lang=en]", "exit code 3")
-	tab.WaitFor("the command is code", `[...document.querySelectorAll(".explanation code")].some(e => e.textContent == "rota retry `+s.failed+` --latest")`)
+	tab.WaitFor("the command is code", `[...document.querySelectorAll(".explanation code")].some(e => e.textContent == "rota logs `+s.failed+`")`)
 	keepPictures(tab, "causes-run")
 
 	tab.Run(`document.querySelector("header button[value=zh]").click()`)
