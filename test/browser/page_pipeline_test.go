@@ -180,7 +180,7 @@ const controlsFile = `job "load" {
 	}
 	task "main" {
 		command = "echo"
-		args    = [run.last_success]
+		args    = [params.mode == "full" ? "" : run.last_success]
 	}
 	task "hosts" {
 		driver = "job"

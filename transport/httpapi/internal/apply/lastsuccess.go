@@ -77,10 +77,6 @@ func isStored(v *fsm.View, spec *model.JobSpec) bool {
 
 // sharersOfLastSuccess describes the runs of a job that load different data, or returns "".
 func sharersOfLastSuccess(spec *model.JobSpec, calls []model.Link) string {
-	const withParam = "the runs with different values of param %q"
-	if len(spec.OverlapBy) > 0 {
-		return fmt.Sprintf(withParam, spec.OverlapBy[0])
-	}
 	var given []map[string]string
 	for i := range spec.Schedules {
 		given = append(given, spec.Schedules[i].Params)
@@ -108,9 +104,9 @@ func sharersOfLastSuccess(spec *model.JobSpec, calls []model.Link) string {
 		p := &spec.Params[i]
 		differs := func(params map[string]string) bool { return valueOf(p, params) != valueOf(p, given[0]) }
 		reads := func(t *model.Task) bool { return slices.Contains(t.References(), "params."+p.Name) }
-		varies := slices.ContainsFunc(given, differs) || onlyByHand && (p.Default == nil || slices.ContainsFunc(steps, reads))
+		varies := slices.Contains(spec.OverlapBy, p.Name) || slices.ContainsFunc(given, differs) || onlyByHand && (p.Default == nil || slices.ContainsFunc(steps, reads))
 		if varies && !isMode(p, loads.Readers) {
-			return fmt.Sprintf(withParam, p.Name)
+			return fmt.Sprintf("the runs with different values of param %q", p.Name)
 		}
 	}
 	return ""
