@@ -212,3 +212,19 @@ func TestALaterLoadCoversAFailedMakeUpButNoReload(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIdleRunSetsOnlyTheFirstLastSuccess(t *testing.T) {
+	main := process("main")
+	main.When = "${run.last_success}"
+	l := loaderLab(t, main)
+	first := l.now + minute
+	for _, id := range []string{"first", "second"} {
+		l.startLoad(id, "")
+		l.took(l.decideWait(id, "main", WaitSkip))
+		l.open(id)
+		l.took(l.decideWait(id, "main", WaitSkip))
+		l.wantStates(id, "succeeded: main=skipped")
+	}
+	l.startLoad("next", "")
+	l.wantLastSuccess("next", first)
+}

@@ -18,7 +18,13 @@ const maxLedgerSearch = 5000
 
 // countsAsLastSuccess reports whether a run has done the work up to its run.time.
 func countsAsLastSuccess(r *model.Run) bool {
-	return r.DidRegularWork() && !r.SkippedLoad && isDueBy(r, r.EndedAt)
+	return r.State == model.RunSucceeded && !leavesLastSuccess(r) && isDueBy(r, r.EndedAt)
+}
+
+// leavesLastSuccess reports whether a run must not advance run.last_success although it has succeeded. An idle run advances it
+// only if its conditions skip the load while the value is empty, because such a job would otherwise never begin.
+func leavesLastSuccess(r *model.Run) bool {
+	return r.Side || r.SkippedLoad || r.Idle && !r.ReadsLastSuccess
 }
 
 // isDueBy reports whether run.time had come when some work of the run ended. Otherwise that work cannot have covered it.
@@ -48,7 +54,7 @@ func rewindSuccessTimes(latest, before *model.Time, to model.Time) {
 // noteLastSuccess records an ended run in a copy of its job's counts.
 func noteLastSuccess(c *change, stats *model.JobStats, r *model.Run) {
 	noteTaskSuccesses(c, stats, r)
-	if r.State == model.RunSucceeded && (!r.DidRegularWork() || r.SkippedLoad) && c.supports(model.FeatureWholeLoads) {
+	if r.State == model.RunSucceeded && leavesLastSuccess(r) && c.supports(model.FeatureWholeLoads) {
 		stats.UncountedSince = model.Earliest(stats.UncountedSince, r.RunTime())
 		stats.SucceededFor = cmp.Or(stats.SucceededFor, r.LastSuccess) // it may come from a ledger that is older than the counts
 	}
