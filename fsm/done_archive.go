@@ -10,10 +10,12 @@ import (
 // has the given archived ledger rows, and each of the ended runs counts for its time as if a request had recorded it.
 // Apply never reads the archive, so the leader decides with such a copy and passes the result in [BackfillTime.Archived].
 func WithPastTimes(v *View, rows []*model.Fire, runs []*model.Run) *View {
-	return fork(v, func(c *change) {
+	withRows := fork(v, func(c *change) {
 		for _, f := range rows {
 			putRecordedFire(c, f)
 		}
+	})
+	return fork(withRows, func(c *change) { // a search backwards sees only the rows of an earlier fork
 		for _, r := range runs {
 			countPastRun(c, r)
 		}

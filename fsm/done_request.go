@@ -3,7 +3,9 @@ package fsm
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -106,13 +108,13 @@ func checkRoomForRequests(job model.JobKey, requests int) error {
 	return fmt.Errorf("%w: job %s can remember at most %d requested times for as long as it keeps their outcomes", model.ErrConflict, job, model.MaxBackfills)
 }
 
-// countForTime makes a run that heal and backfill have not started the latest run of a past time. It leaves a request
-// with its own run while that is active; settleRequest corrects that if r succeeds. skippedIn is the key of the ledger row that
-// covers the time, or 0.
+// countForTime makes a run that heal and backfill have not started the latest run of a past time. skippedIn is the key
+// of the ledger row that covers the time, or 0. If another run of the time's request is active, or a side run is queued,
+// nothing changes yet; settleRequest records r if it succeeds.
 func countForTime(c *change, r *model.Run, t, skippedIn model.Time) {
 	b := c.Backfill(r.JobKey(), t)
 	switch {
-	case b != nil && c.RunActive(b.RunID):
+	case b != nil && (c.RunActive(b.RunID) || b.IsSide()):
 		return
 	case b == nil:
 		b = &model.Backfill{
@@ -204,4 +206,43 @@ func withdrawRepeat(c *change, id string, doneBy *model.Run, at model.Time) {
 		}
 	}
 	cancelRun(c, repeat, "run "+doneBy.ID+" has done its work", at)
+}
+
+// settleCovered gives a request to the latest successful run of an incremental job, if that has loaded the time's data. It
+// reports whether it has. Otherwise a time that was covered while it waited would load its data a second time.
+func settleCovered(c *change, b *model.Backfill, at model.Time) bool {
+	key := b.JobKey()
+	repairs := b.UnlessDone || b.Trigger == model.TriggerHeal
+	if !repairs || b.Again || !c.isCovered(cmp.Or(c.Fire(key, b.Time), c.Fire(key, b.Row)), b) {
+		return false
+	}
+	var load *model.Run
+	for r := range c.endedRuns(key) {
+		if r.State == model.RunSucceeded && !r.Side && r.RunTime() > b.Time {
+			load = r
+		}
+	}
+	c.chargeReads(c.statsFor(key).Runs)
+	if load == nil {
+		return false
+	}
+	forTime := *load
+	forTime.ScheduledAt, forTime.For, forTime.EndedAt = 0, b.Time, at
+	linkBackfill(c, b, &forTime)
+	keepBackfillResult(c, &forTime, load.State)
+	withdrawRepeat(c, b.RunID, load, at)
+	return true
+}
+
+// withdrawCovered applies settleCovered to the times whose runs have been waiting for a load that has just succeeded.
+func withdrawCovered(c *change, load *model.Run, at model.Time) {
+	key := load.JobKey()
+	if !load.DidRegularWork() || !readsSuccesses(load) || c.counted(tableRuns, backfillCount, rowkey.Job(key)) == 0 {
+		return
+	}
+	for _, r := range slices.Collect(c.ActiveRuns(key)) {
+		if b := c.Backfill(key, r.For); b != nil && b.RunID == r.ID && r.State == model.RunPending && !c.anyBegun(r.ID) {
+			settleCovered(c, b, at)
+		}
+	}
 }

@@ -134,13 +134,16 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 
 // findUnsafeStep returns the first task whose result a retry cannot rely on, or whose work it would repeat.
 func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (task, why string) {
+	removed := v.removedTaskWithWork(run, plan)
 	keptBefore := map[string]string{} // for each task, the first kept task among itself and its ancestors
 	for _, step := range plan.steps {
 		t, rt := step.task, v.Task(run.ID, step.task.Name)
 		for _, d := range t.DependsOn {
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], keptBefore[d])
 		}
-		if rt == nil {
+		if rt == nil && removed != "" {
+			return t.Name, "task " + t.Name + " is new, and may repeat the work of the removed task " + removed
+		} else if rt == nil {
 			continue
 		}
 		kept, hasWork := step.action == model.RetryKeeps && rt.State == model.TaskSucceeded, v.taskHasDoneWork(run, rt)
@@ -162,6 +165,16 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (t
 		}
 	}
 	return "", ""
+}
+
+// removedTaskWithWork returns a task that has done work and that the new version lacks, or "". It may have been renamed.
+func (v *View) removedTaskWithWork(run *model.Run, plan *retryPlan) string {
+	for _, rt := range v.removedTasks(run.ID, plan.now) {
+		if v.taskHasDoneWork(run, rt) {
+			return rt.Name
+		}
+	}
+	return ""
 }
 
 // hasCleanedUp reports whether a task has run after the failure of a task that the retry repeats.

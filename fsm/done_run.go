@@ -8,10 +8,15 @@ import (
 
 // This file decides which runs are side runs, and which are idle.
 
-// isSideRequest reports whether the parameters that a person has given make a side run. due selects the schedules of the
-// time that the run is for. If it is empty, the run may have the parameters of any schedule.
+// isSideRequest reports whether the parameters that a person has given make a side run. due is as for hasOtherParams.
 func (v *View) isSideRequest(spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
-	if len(given) == 0 || !spec.StartsByItself() || !v.supports(model.FeatureDoneRule) {
+	return v.supports(model.FeatureDoneRule) && spec.StartsByItself() && hasOtherParams(spec, given, due)
+}
+
+// hasOtherParams reports whether given values differ from those of a regular run. due selects the schedules of the time that
+// the run is for. If it is empty, the run may have the parameters of any schedule.
+func hasOtherParams(spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
+	if len(given) == 0 {
 		return false
 	}
 	params, _ := spec.ResolveLoggedParams(spec.WithScheduleParams(given, due)) // the caller has checked them

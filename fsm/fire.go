@@ -356,7 +356,7 @@ func keepResult(c *change, r *model.Run) {
 	if !result.Ended() {
 		result = ""
 	}
-	if !r.HasOwnFire() || r.Healing {
+	if !r.HasOwnFire() || c.supports(model.FeatureResumingHeals) {
 		keepBackfillResult(c, r, result)
 	}
 	if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {

@@ -216,6 +216,7 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 		return false
 	}
 	run := c.newFollowerRun(job, spec, upstream, at)
+	run.FollowsMakeUp = past && c.supports(model.FeatureFollowerTimes)
 	if before := c.Run(upstream.RunID); before != nil {
 		c.setStarter(run, JobAsStarter(before.Job))
 	} else if len(spec.After) == 1 { // the run has left memory while this job was busy

@@ -228,9 +228,15 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
 		}
+		if c.supports(model.FeatureResumingHeals) && c.yieldJob(backlogStart, key) {
+			return
+		}
+		if settleCovered(c, b, at) {
+			continue
+		}
 		if id := c.runToResume(b); id == "" {
 			startRunForRequest(c, b, version, at)
-		} else if c.yieldJob(backlogStart, key) || !resumeForRequest(c, b, id, at) {
+		} else if !resumeForRequest(c, b, id, at) {
 			return
 		}
 	}

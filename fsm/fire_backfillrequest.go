@@ -23,9 +23,6 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	switch old := c.Backfill(key, t.Time); {
 	case old == nil:
 		stats.Backfills++
-		if archived && row.Result != "" { // the request takes the place of the row
-			b.RunID, b.Result, b.EndedAt, b.NoWork = row.RunID, row.Result, row.EndedAt, row.NoWork || isIndivisible(c.Version(key, row.Version))
-		}
 	case !cmd.Again && repeatsRequest(b, old), old.Queued, old.RequestedAt >= cmd.At, c.RunActive(old.RunID):
 		return false
 	default:
@@ -34,6 +31,11 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		if c.supports(model.FeatureHealUndone) {
 			b.EndedAt = old.EndedAt
 		}
+	}
+	if row != nil && row.Result != "" && (archived || b.Resumes) && LatestRun(row, b).RunID == row.RunID {
+		// The row is not in memory, or may leave it before the time's turn.
+		b.RunID, b.Result, b.EndedAt, b.Uncounted = row.RunID, row.Result, row.EndedAt, false
+		b.NoWork = row.NoWork || isIndivisible(c.Version(key, row.Version))
 	}
 	c.put(tableBackfills, b)
 	return true

@@ -19,7 +19,7 @@ type QueuedSuccess struct {
 	// Number orders the queued successes of one job.
 	Number uint64 `codec:"n"`
 	RunID  string `codec:"r"`
-	// For is the run's WorkTime. Past is set if the run is one of heal or backfill.
+	// For is the run's WorkTime. Past is the result of isForPastTime.
 	For  model.Time `codec:"f"`
 	Past bool       `codec:"p,omitempty"`
 }
@@ -35,7 +35,7 @@ func (v *View) followersFrom(upstream model.JobKey, first string) iter.Seq[*Foll
 // startFollowers passes a run's success to the followers of its job. It queues behind earlier successes of the job
 // that are still in the backlog, so that every follower gets them in order.
 func startFollowers(c *change, run *model.Run, at model.Time) {
-	success := &QueuedSuccess{RunID: run.ID, For: run.WorkTime(), Past: run.For != 0}
+	success := &QueuedSuccess{RunID: run.ID, For: run.WorkTime(), Past: c.isForPastTime(run)}
 	item := &BacklogItem{Kind: backlogSuccess, Job: run.JobKey(), Index: c.index, Success: success}
 	queue := slices.Collect(scan[BacklogItem](&c.View, tableBacklog, indexID, backlogKey(item.Kind, item.Job, "")))
 	if len(queue) == 0 {
@@ -50,6 +50,11 @@ func startFollowers(c *change, run *model.Run, at model.Time) {
 		text := "its successes come faster than they can be passed to its followers, so run " + queue[1].Success.RunID + " starts none of them"
 		notifyStall(c, item.Job, &model.Cause{Kind: model.CauseQueueFull, Text: text}, true, at)
 	}
+}
+
+// isForPastTime reports whether a run makes up a time, or follows such a run. Its followers must not skip that time.
+func (v *View) isForPastTime(r *model.Run) bool {
+	return r.For != 0 || (r.MakesUp() || r.FollowsMakeUp) && v.supports(model.FeatureFollowerTimes)
 }
 
 // passSuccess notes a success for each follower that it has not reached, and starts the followers that waited only for

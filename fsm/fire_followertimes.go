@@ -114,12 +114,43 @@ func recordFollowerTime(c *change, run *model.Run) {
 		sum := sha256.Sum256(model.Marshal(run.Params))
 		key = key.WholeSeconds() + 1 + model.Time(binary.BigEndian.Uint32(sum[:])%999_999)
 	}
-	if old := c.Fire(run.JobKey(), key); old != nil && old.Upstream == nil {
+	old := c.Fire(run.JobKey(), key)
+	if old != nil && old.Upstream == nil {
 		return
 	}
 	f := newFollowerFire(c, run, key)
 	f.RunID, run.FollowedAt = run.ID, key
+	if prior := LatestRun(old, c.Backfill(run.JobKey(), key)); prior.Result != "" {
+		f.Prior = &prior
+	} else if old != nil {
+		f.Prior = old.Prior
+	}
 	c.putFire(f)
+}
+
+// restoreFollowerTime is called for an ended run. If that is a repeat of a follower's time and never started, the earlier run
+// decides about the time again. If a repeat is still waiting, the ended run becomes that earlier run.
+func restoreFollowerTime(c *change, r *model.Run) {
+	if r.FollowedAt == 0 || r.Side {
+		return
+	}
+	old := c.Fire(r.JobKey(), r.FollowedAt)
+	if old == nil {
+		return
+	}
+	f := *old
+	switch prior := old.Prior; {
+	case old.RunID != r.ID && old.Outcome == "" && !r.NeverRan():
+		f.Prior = &model.RunForTime{RunID: r.ID, Result: r.State, EndedAt: r.EndedAt, NoWork: c.didNoWork(r)}
+	case old.RunID == r.ID && prior != nil && r.NeverRan():
+		f.RunID, f.Result, f.EndedAt, f.NoWork, f.Prior = prior.RunID, prior.Result, prior.EndedAt, prior.NoWork, nil
+		if prior.Result != model.RunCancelled {
+			f.Failure = cmp.Or(c.Run(prior.RunID), &model.Run{}).Failure
+		}
+	default:
+		return
+	}
+	c.putFire(&f)
 }
 
 func hasGivenParams(run *model.Run) bool {

@@ -248,11 +248,11 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
 	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
 	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},
-	reflect.TypeFor[model.Fire]():          {"NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
+	reflect.TypeFor[model.Fire]():          {"Prior", "NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"Side", "Idle", "Healing", "WaitsForMakeUp",
+		"Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp",
 		"FollowedAt", "InheritedZone", "OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "SkippedLoad", "SuccessUnknown", "Again", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait", "ErrorLine",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},

@@ -272,6 +272,12 @@ func dropOldVersions(c *change, job *model.Job) {
 		}
 		c.chargeReads(c.statsFor(job.Key()).Runs)
 	}
+	if c.supports(model.FeatureResumingHeals) {
+		for r := range c.endedRuns(job.Key()) {
+			needed[r.Version] = needed[r.Version] || c.awaitsMakeUp(r)
+		}
+		c.chargeReads(c.statsFor(job.Key()).Runs)
+	}
 	for v := range c.Versions(job.Key()) {
 		if v.Version+model.KeptVersions > job.Version {
 			break

@@ -197,7 +197,7 @@ func resumeRun(c *change, run *model.Run, old *model.RunTask, wasOpened bool, ar
 func succeedLate(c *change, run *model.Run, at model.Time) {
 	r := *run
 	r.State, r.Failure, r.TimedOut, r.Cancelling, r.Reason, r.Cleanup, r.EndedAt = model.RunSucceeded, nil, false, false, "", "", 0
-	r.ErrorLine = ""
+	r.ErrorLine, r.SkippedLoad = "", skippedLoad(c, &r)
 	for t := range c.Tasks(r.ID) {
 		r.EndedAt = max(r.EndedAt, t.EndedAt)
 	}

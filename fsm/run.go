@@ -199,7 +199,11 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	countCalledRun(c, &r)
 	repeat := settleRequest(c, &r, at)
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
+	restoreFollowerTime(c, &r)
 	notifyEnd(c, &r, at)
+	if r.ScheduledAt != 0 && r.OverlapPolicy().Exclusive && c.supports(model.FeatureResumingHeals) {
+		freeManual(c, r.JobKey(), r.ID, at)
+	}
 	afterRun(c, r.JobKey(), &r, at)
 	if r.DidRegularWork() {
 		startFollowers(c, &r, at)
@@ -262,6 +266,7 @@ func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	}
 	if ended != nil {
 		boundRuns(c, key, ended)
+		withdrawCovered(c, ended, at)
 	}
 	follows := ended == nil || ended.Version != job.Version || len(c.Spec(ended).After) > 0
 	if follows && c.supports(model.FeatureDeferredFollowers) {

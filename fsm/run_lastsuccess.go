@@ -130,7 +130,10 @@ func refreshLastSuccess(c *change, run *model.Run, s *model.Shard, at model.Time
 			r.TaskLastSuccess[task] = cmp.Or(r.TaskLastSuccess[task], value)
 		}
 	}
-	if r.LastSuccess == run.LastSuccess && maps.Equal(r.TaskLastSuccess, run.TaskLastSuccess) {
+	if c.supports(model.FeatureWholeLoads) { // a later time may have succeeded while the run was waiting
+		r.SuccessUnknown = !r.Again && lacksSuccess(&c.View, &r)
+	}
+	if r.LastSuccess == run.LastSuccess && maps.Equal(r.TaskLastSuccess, run.TaskLastSuccess) && r.SuccessUnknown == run.SuccessUnknown {
 		return true
 	}
 	c.putRun(&r)

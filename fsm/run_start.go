@@ -41,7 +41,7 @@ type StartRun struct {
 	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 	// Again accepts an empty last success for an old Time.
 	Again bool `codec:"ag,omitempty"`
-	// For is set if Time is the run.time of a past time of the job. The run then counts for it, unless it is a side run. It
+	// For is set if Time is the run.time of a past time of the job. The run then counts for it, unless it has other parameters. It
 	// requires FeatureDoneRule.
 	For *BackfillTime `codec:"fo,omitempty"`
 }
@@ -209,7 +209,7 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 		if v.supports(model.FeatureOriginalTime) {
 			origin.Moved = cmd.Moved
 		}
-		if t := cmd.For; t != nil && v.supports(model.FeatureDoneRule) && !v.startsSideRun(cmd, spec) {
+		if t := cmd.For; t != nil && v.supports(model.FeatureDoneRule) && !hasOtherParams(spec, cmd.Params, cmd.Schedules) {
 			row := cmp.Or(v.Fire(cmd.Job, t.Time), &model.Fire{})
 			origin = withFollowerTime(model.Origin{Trigger: origin.Trigger, For: t.Time, Jitter: t.Jitter, Moved: cmd.Moved}, row.Upstream)
 			return origin, checkRoomForRequests(cmd.Job, cmp.Or(v.Stats(cmd.Job), &model.JobStats{}).Backfills+1)
@@ -403,6 +403,8 @@ func refuseManual(c *change, job model.JobKey, runID string, at model.Time) {
 	case manual == nil:
 	case manual.OverlapPolicy().Skips:
 		cancelUnstarted(c, manual, model.ReasonOverlap, at)
+	case manual.Opened && c.supports(model.FeatureResumingHeals):
+		// A condition does not hold back a resumed run, so it keeps waiting for the fire until endRun frees it.
 	default:
 		queueManual(c, manual, at)
 	}

@@ -345,8 +345,8 @@ func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time)
 }
 
 // skipRun ends a run that never started. A scheduled run is deleted, and its fire is recorded as skipped for the given
-// reason. A manual run that was waiting for the deleted run may then proceed. An unscheduled run has no fire that could
-// record the reason, so skipRun keeps that run and marks it as cancelled.
+// reason. A manual run that was waiting for the deleted run may then proceed. Any other run is kept, and
+// marked as cancelled for that reason.
 func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		cancelUnstarted(c, run, reason, at)

@@ -73,6 +73,8 @@ type Fire struct {
 	// Upstream is set if the time is not a scheduled one, but that of an upstream run which the job follows. The field
 	// schedule then has no meaning.
 	Upstream *FireUpstream `codec:"up,omitempty" json:"upstream,omitempty"`
+	// Prior is the earlier run for a follower's time. It counts again if the row's own run never starts.
+	Prior *RunForTime `codec:"pr,omitempty" json:"-"`
 	// NoWork is true if the fire's run has ended without doing any work: it was idle, or no part of it has succeeded.
 	NoWork bool `codec:"nw,omitempty" json:"no_work,omitempty"`
 	// Undone is set if the work of one of the record's times is not done by accident. It is failed or cancelled if the

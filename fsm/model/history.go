@@ -143,7 +143,8 @@ type JobStats struct {
 	UncountedSince Time `codec:"ucs,omitempty" json:"-"`
 	// SuccessDroppedAt is when the success of a task was last forgotten because of [MaxTaskSuccesses].
 	SuccessDroppedAt Time `codec:"sd,omitempty" json:"-"`
-	// Spared is the number of ended runs that were last found to be kept for their callers. It is set only if they are many.
+	// Spared is the number of ended runs that were last found to be kept for their callers or for a heal. It is set
+	// only if they are many.
 	Spared int `codec:"sp,omitempty" json:"-"`
 	// Removed describes the ended runs that are no longer stored. The slice is replaced, never changed.
 	Removed []RemovedRuns `codec:"rm,omitempty" json:"-"`

@@ -143,10 +143,10 @@ func (r *Run) ByHand() bool {
 
 // DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
 // that run. A run for a past time, for another day, or for an event on another node has work of its own. The retry of
-// an old run, or a follower's run for an old time, does not do the work of a newer one. A run that another job has called, or that was given its time,
-// also has work of its own.
+// an old run, or a follower's run for an old time, does not do the work of a newer one, and a side run does not do the
+// regular work. A run that another job has called, or that was given its time, also has work of its own.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
-	if (r.RetryOf != "" || r.FollowedAt != 0) && r.Recency() < earlier.Recency() || earlier.Caller != nil {
+	if (r.RetryOf != "" || r.FollowedAt != 0) && r.Recency() < earlier.Recency() || earlier.Caller != nil || r.Side && !earlier.Side {
 		return false
 	}
 	if (r.hasGivenTime() || earlier.hasGivenTime()) && r.RunTime() != earlier.RunTime() {

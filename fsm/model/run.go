@@ -246,6 +246,8 @@ type Run struct {
 	Idle bool `codec:"il,omitempty" json:"idle,omitempty"`
 	// Healing is set if the queue of heal and backfill has resumed the run.
 	Healing bool `codec:"he,omitempty" json:"-"`
+	// FollowsMakeUp is set in a follower's run if the upstream run has made up a past time, or follows such a run itself.
+	FollowsMakeUp bool `codec:"fm,omitempty" json:"-"`
 	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up.
 	WaitsForMakeUp bool `codec:"wm,omitempty" json:"-"`
 	// Archived is true if the run was read from the archive. Such a run cannot be retried.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
@@ -108,6 +109,12 @@ func TestMakingUpReadsTheArchive(t *testing.T) {
 		t.Fatal("the requests are still in memory")
 	}
 	same(t, "after the requests have expired", undoneHours(w), []int{3})
+	explained, _ := w.state().WhyAt(w.state().Catalog().Job(fsmtest.Key("a")), (midnight + 2*hour).Seconds(), time.UTC)
+	if text := strings.Join(explained.Lines, "\n"); !strings.Contains(text, "A heal was requested") || strings.Contains(text, "To run") {
+		t.Errorf("the explanation of a healed time is:\n%s", text)
+	}
+	past := w.state().withPastTimes(catalog.FireQuery{Range: model.Range{From: midnight}, Class: model.Class.IsMishap}, maxTimes)
+	same(t, "the count of explanations", undone.OfJob(past.View, fsmtest.Key("a"), midnight, w.now, 0).Count(), 1)
 	skipped, _ := w.state().ToHeal(MakeUpRequest{Range: model.Range{From: midnight, To: w.now}}, nil)
 	same(t, "the skipped times", []int{len(skipped.Jobs[0].Times), skipped.Jobs[0].LeftOut}, []int{1, 1})
 }
