@@ -32,12 +32,13 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		want             string
 	}{
 		"yesterday":              {daily, `dateadd(run.time, -1, "day")`, "", model.History{}, ""},
-		"last week":              {daily, `dateadd(run.time, -7, "day")`, "", model.History{}, `set outcomes in that job's history block to at least "8d"`},
-		"a longer month to come": {daily, lastMonth, "", model.History{Outcomes: 31 * model.Day}, `outcomes in that job's history block to at least "32d"`},
+		"in the archive":         {daily, `dateadd(run.time, -7, "day")`, "", model.History{}, ""},
+		"last week":              {daily, `dateadd(run.time, -7, "day")`, "", model.History{Archive: new(false)}, `set outcomes in that job's history block to at least "8d"`},
+		"a longer month to come": {daily, lastMonth, "", model.History{Outcomes: 31 * model.Day, Archive: new(false)}, `outcomes in that job's history block to at least "32d"`},
 		"the advised outcomes":   {daily, lastMonth, "", model.History{Outcomes: 32 * model.Day}, ""},
 		"a task needs the run":   {daily, lastMonth, "main", model.History{Outcomes: year}, "set age in"},
 		"a task with enough age": {daily, lastMonth, "main", model.History{Age: year}, ""},
-		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{}, `outcomes in that job's history block to at least "2d"`},
+		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{Archive: new(false)}, `outcomes in that job's history block to at least "2d"`},
 		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
 		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
 		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{}, `at least "31d"`},

@@ -125,7 +125,8 @@ func (s *State) WithRun(id string) *State {
 }
 
 // RepeatCommand returns the command that runs the job's current version with the time and the parameters of an archived
-// run. A parameter that contained a secret has a placeholder, which a shell refuses.
+// run. A parameter that contained a secret has a placeholder, which a shell refuses. For a failed time, it returns a
+// heal.
 func (s *State) RepeatCommand(r *model.Run) string {
 	current := cmp.Or(s.Catalog().Job(r.JobKey()), &catalog.Job{}).Version
 	var params string
@@ -139,6 +140,9 @@ func (s *State) RepeatCommand(r *model.Run) string {
 		}
 	}
 	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
+	if at != 0 && r.State.Ended() && r.State != model.RunSucceeded && !r.Side && !r.ParamsGiven { // the time may be done by now
+		return healCommand(job, at)
+	}
 	if at != 0 && current != nil && timetable(current).At(at).Time == at {
 		return fmt.Sprintf("rota backfill %s --again --from %s --to %s", job, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds()) + params
 	}

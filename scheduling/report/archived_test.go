@@ -292,6 +292,9 @@ func TestRepeatCommand(t *testing.T) {
 	same(t, "a masked parameter", s.RepeatCommand(&manual), "rota run a --namespace web --time 2024-10-04T00:00:00Z --param x=<secret value> --param y=1")
 	scheduled := model.Run{Namespace: "default", Job: "a", Trigger: model.TriggerSchedule, ScheduledAt: midnight, Params: map[string]string{"removed": "1"}}
 	same(t, "a scheduled run", s.RepeatCommand(&scheduled), "rota backfill a --again --from 2024-10-04T00:00:00Z --to 2024-10-04T00:00:01Z")
+	failed := scheduled
+	failed.State = model.RunFailed
+	same(t, "a failed time", s.RepeatCommand(&failed), "rota heal a --undone --from 2024-10-04T00:00:00Z --to 2024-10-04T00:00:01Z")
 	scheduled.ScheduledAt += hour / 2
 	same(t, "a time of an earlier schedule", s.RepeatCommand(&scheduled), "rota run a --time 2024-10-04T00:30:00Z")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -317,6 +318,11 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 // fromTaskCommand returns the command that repeats a run from the task that makes resuming it unsafe.
 func fromTaskCommand(m fsm.MakeUp) string {
 	return "rota retry " + m.RunID + " --update --from-task " + m.Task
+}
+
+// healCommand returns the command that previews the make-up of one time. job names the job on the command line.
+func healCommand(job string, at model.Time) string {
+	return (&model.Undone{From: at}).Command(job) + " --to " + at.Add(model.Duration(time.Second)).Seconds()
 }
 
 func retryLatestCommand(r *model.Run) string { return "rota retry " + r.ID + " --latest" }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -92,14 +91,9 @@ func (e *explanation) suggestForTime(at model.Time) bool {
 	if t := &plan.Listed[0]; t.LeftOut != "" {
 		e.needsDecision(t)
 	} else {
-		e.suggestMakeUp(e.healCommand(at))
+		e.suggestMakeUp(healCommand(e.argument(), at))
 	}
 	return true
-}
-
-// healCommand returns the command that previews the make-up of one time.
-func (e *explanation) healCommand(at model.Time) string {
-	return (&model.Undone{From: at}).Command(e.argument()) + " --to " + at.Add(model.Duration(time.Second)).Seconds()
 }
 
 // cancelledTime names the command that repeats a time, if its latest run was cancelled.
@@ -116,7 +110,7 @@ func (e *explanation) needsDecision(t *api.UndoneTime) {
 	if t.NeedsParams {
 		e.suggestMakeUp(t.Fix)
 	} else {
-		e.suggestChoices("", t.Fix, withAgain(e.healCommand(t.Time)))
+		e.suggestChoices("", t.Fix, withAgain(healCommand(e.argument(), t.Time)))
 	}
 }
 

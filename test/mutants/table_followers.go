@@ -19,7 +19,7 @@ var followerMutants = []mutant{
 	},
 	{
 		name: "follower-heal-other-params", promise: "P14", breaks: "a heal runs a notified job with other params",
-		edits: []edit{{"fsm/fire_backfill.go", `f.HadParams() && cmd.Given == nil`, `false`}},
+		edits: []edit{{"fsm/fire_backfillrequest.go", `row.HadParams() && cmd.Given == nil`, `false`}},
 		test:  "TestANotifiedRunWithParamsIsNotMadeUpWithOthers", in: "./fsm",
 	},
 	{

@@ -59,7 +59,7 @@ var parameters = map[string]parameter{
 	"ended:silence":   {false, "Also list the silences that ended in the last 24 hours."},
 	"expr":            {"", "The cron expression."},
 	"failed":          {false, "Run only for the times whose latest run has failed. The parameter from is then optional."},
-	"failure_group":   {"", "Select only the failed runs of the group with this ID, or with the value any of all groups. That includes runs whose retry was cancelled. GET /v1/failures lists the groups."},
+	"failure_group":   {"", "Select the failed runs of a group that GET /v1/failures lists, or of all groups if the value is any. That includes runs whose retry was cancelled."},
 	"first":           {"", "Select only this job, given as namespace/name, and the jobs after it. Jobs are sorted by namespace, then by name."},
 	"follow":          {false, "Keep streaming the output until the attempt has ended."},
 	"for":             {model.Duration(0), "The time after which the pause ends automatically, at least 1s. By default the pause has no time limit, even if it had one before."},

@@ -139,6 +139,9 @@ func beyondHistory(task *model.Task, other *model.JobSpec, from, to model.Time) 
 	}
 	// The ledger has only the results of whole, scheduled runs.
 	needsRun := task.Other.Task != "" || len(other.Schedules) == 0
+	if !needsRun && other.History.IsArchived() && other.History.Age == 0 { // the wait also reads the archived ledger
+		return nil
+	}
 	attribute, age, count := "outcomes", other.History.KeepOutcomesFor(), other.History.KeepFires()
 	if needsRun {
 		attribute, age, count = "age", other.History.KeepFor(), other.History.KeepRuns()
