@@ -41,7 +41,7 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{Archive: new(false)}, `outcomes in that job's history block to at least "2d"`},
 		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
 		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
-		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{}, `at least "31d"`},
+		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{Archive: new(false)}, `at least "31d"`},
 		"a rare job":             {"@monthly", `datefloor(run.time, "month")`, "main", model.History{}, ""},
 		"a rare job with an age": {"@monthly", `datefloor(run.time, "month")`, "main", model.History{Age: model.Day}, "set age in"},
 		"beyond any runs":        {"* * * * *", `dateadd(run.time, -7, "day")`, "main", model.History{}, "remove task"},

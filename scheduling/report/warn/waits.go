@@ -139,7 +139,8 @@ func beyondHistory(task *model.Task, other *model.JobSpec, from, to model.Time) 
 	}
 	// The ledger has only the results of whole, scheduled runs.
 	needsRun := task.Other.Task != "" || len(other.Schedules) == 0
-	if !needsRun && other.History.IsArchived() && other.History.Age == 0 { // the wait also reads the archived ledger
+	// The wait also reads the archived ledger, which has a year by default.
+	if !needsRun && other.History.IsArchived() && other.History.Age == 0 && model.Duration(to-from) < 365*model.Day {
 		return nil
 	}
 	attribute, age, count := "outcomes", other.History.KeepOutcomesFor(), other.History.KeepFires()
