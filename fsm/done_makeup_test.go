@@ -231,3 +231,29 @@ func TestARunWithOtherParamsDoesNotCountForANotifiedTime(t *testing.T) {
 	l.byHand(forTimeOf(notified, dry("yes")), nil)
 	l.wantUndone(notified, model.UndoneFailed)
 }
+
+func TestResumedLoadsContinueFromEachOther(t *testing.T) {
+	for _, reference := range []string{model.LastSuccessReference, model.TaskLastSuccessReference} {
+		for _, failing := range []string{"extract", "store"} {
+			extract, store := process("extract", "prepare"), process("store", "extract")
+			extract.Args, store.Args = []string{"${" + reference + "}"}, []string{"${tasks.extract.output}"}
+			l := doneLab(t, process("prepare"), extract, store)
+			loaded := l.night(nil).RunTime()
+			times := l.failedNights(3, failing)
+			l.healUndone("a", times...)
+			l.drainJob("a", func(r *model.Run, ran string) {
+				want := "extract store"
+				if failing == "store" && r.RunTime() == times[0] {
+					want = "store"
+				}
+				if since := max(r.LastSuccess, r.TaskLastSuccess["extract"]); since != loaded || ran != want {
+					t.Errorf("%s, %s failed: %q loads since %s, want %q since %s", reference, failing, ran, since, want, loaded)
+				}
+				loaded = r.RunTime()
+			})
+			if loaded != times[2] {
+				t.Errorf("%s, %s failed: the data is loaded up to %s", reference, failing, loaded)
+			}
+		}
+	}
+}

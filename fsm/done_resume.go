@@ -115,8 +115,10 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 		err = v.mayRetry(run, at)
 	}
 	var plan *retryPlan
+	var loads loadRenewal
 	if err == nil {
-		plan, err = v.planRetrySteps(run, &RetryRunWithOptions{RetryRun: RetryRun{At: at, ID: run.ID}, Version: job.Version})
+		loads = v.renewLoads(run, v.Version(job.Key(), job.Version))
+		plan, err = v.planRetrySteps(loads.withValues(run), &RetryRunWithOptions{RetryRun: RetryRun{At: at, ID: run.ID}, Version: job.Version, From: loads.from})
 	}
 	switch {
 	case err != nil:
@@ -124,7 +126,7 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 	case plan.lessTrusted:
 		m.Unsafe = "the current version of the job runs as further users"
 	default:
-		m.Task, m.Unsafe = v.findUnsafeStep(run, plan, at)
+		m.Task, m.Unsafe = v.findUnsafeStep(run, plan, loads.repeated, at)
 	}
 	if m.Unsafe != "" {
 		return nil, m
@@ -132,18 +134,21 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 	return plan, m
 }
 
-// findUnsafeStep returns the first task whose result a retry cannot rely on, or whose work it would repeat.
-func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, at model.Time) (task, why string) {
-	removed := v.removedTaskWithWork(run, plan)
+// findUnsafeStep returns the first task whose result a retry cannot rely on, or whose work it would repeat. The
+// tasks in repeatable may be repeated.
+func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[string]bool, at model.Time) (task, why string) {
+	added := slices.IndexFunc(plan.steps, func(step retryStep) bool { return step.action == model.RetryAdds })
+	if removed := v.removedTaskWithWork(run, plan); removed != "" && added >= 0 {
+		task = plan.steps[added].task.Name
+		return task, "task " + task + " is new, and may repeat the work of the removed task " + removed
+	}
 	keptBefore := map[string]string{} // for each task, the first kept task among itself and its ancestors
 	for _, step := range plan.steps {
 		t, rt := step.task, v.Task(run.ID, step.task.Name)
 		for _, d := range t.DependsOn {
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], keptBefore[d])
 		}
-		if rt == nil && removed != "" {
-			return t.Name, "task " + t.Name + " is new, and may repeat the work of the removed task " + removed
-		} else if rt == nil {
+		if rt == nil || repeatable[t.Name] {
 			continue
 		}
 		kept, hasWork := step.action == model.RetryKeeps && rt.State == model.TaskSucceeded, v.taskHasDoneWork(run, rt)

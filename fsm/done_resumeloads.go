@@ -1,0 +1,64 @@
+package fsm
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// A failed run of an incremental job has the last successes of its start. If earlier times have been made up since, resuming
+// it with those values would load their data again. This file gives its unfinished loads the current values.
+
+// loadRenewal describes the unfinished loads of a run whose last successes have advanced.
+type loadRenewal struct {
+	lastSuccess     model.Time
+	taskLastSuccess map[string]model.Time
+	// from names the tasks that have succeeded with an outdated value. They run again, as they would in the job's next run.
+	from []string
+	// repeated has those tasks, and the tasks that use their results.
+	repeated map[string]bool
+}
+
+// renewLoads returns the values with which a run is resumed in the version now.
+func (v *View) renewLoads(run *model.Run, now *model.JobVersion) loadRenewal {
+	n := loadRenewal{lastSuccess: run.LastSuccess, taskLastSuccess: maps.Clone(run.TaskLastSuccess), repeated: map[string]bool{}}
+	if !readsSuccesses(run) {
+		return n
+	}
+	reader := &change{View: *v} // it only reads
+	last, ofTask := lastSuccessFor(reader, run), taskSuccessesFor(reader, run, slices.Sorted(maps.Keys(run.TaskLastSuccess)))
+	loads := model.LoadsOf(now.Spec(), model.IsSuccessReference)
+	hasFailed := func(t *model.Task) bool {
+		rt := v.Task(run.ID, t.Name)
+		return rt != nil && rt.State.Failed()
+	}
+	for _, t := range loads.Readers {
+		steps := loads.Steps([]*model.Task{t}, nil)
+		jobAdvanced := run.ReadsLastSuccess && last > run.LastSuccess && slices.ContainsFunc(t.References(), model.IsLastSuccess)
+		taskAdvanced := ofTask[t.Name] > run.TaskLastSuccess[t.Name]
+		if !jobAdvanced && !taskAdvanced || !slices.ContainsFunc(steps, hasFailed) {
+			continue
+		}
+		if jobAdvanced {
+			n.lastSuccess = last
+		}
+		if taskAdvanced {
+			n.taskLastSuccess[t.Name] = ofTask[t.Name]
+		}
+		if rt := v.Task(run.ID, t.Name); rt != nil && rt.State == model.TaskSucceeded {
+			n.from = append(n.from, t.Name)
+			for _, step := range steps {
+				n.repeated[step.Name] = true
+			}
+		}
+	}
+	return n
+}
+
+// withValues returns a copy of a run with the renewed values.
+func (n *loadRenewal) withValues(run *model.Run) *model.Run {
+	r := *run
+	r.LastSuccess, r.TaskLastSuccess = n.lastSuccess, n.taskLastSuccess
+	return &r
+}
