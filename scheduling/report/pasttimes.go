@@ -51,6 +51,9 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 		for f := range s.Catalog().Fires(q) {
 			affected[f.Row().JobKey()] = true
 		}
+		for b := range s.otherRequests(q.Jobs, q.Range) {
+			affected[b.JobKey()] = true
+		}
 		ended := model.Range{From: max(q.From, losses.RestoredFrom), To: losses.RestoredAt + 1}
 		runs = append(runs, p.readRuns(s.archived().WithReplaced(), slices.Collect(maps.Keys(affected)), ended, nil, limit)...)
 	}
@@ -134,4 +137,17 @@ func (p *pastState) noteMissingRows(plan pastTimesByJob, q catalog.FireQuery) {
 			plan.of(j.Key).Note = "the history lacks outcomes up to " + until.Seconds() + `, so earlier times may be missing: see "rota backfill --again"`
 		}
 	}
+}
+
+// DoneAfterBackup returns the run that has done the work of r's time although a restore has removed that from memory, or "".
+func (s *State) DoneAfterBackup(r *model.Run) string {
+	t := r.FireTime()
+	if t == 0 || r.Side || s.losses().RestoredAt < t {
+		return ""
+	}
+	p := s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(r.JobKey()), Range: model.Range{From: t, To: t + 1}}, maxTimes)
+	if b := p.Backfill(r.JobKey(), t); p.isArchived(b) && b.Result == model.RunSucceeded {
+		return b.RunID
+	}
+	return ""
 }

@@ -20,6 +20,13 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		e.suggestNewRun(r)
 		return
 	}
+	if id := e.DoneAfterBackup(r); id != "" {
+		e.line("Its work was done by run %s after the backup from which the cluster was restored", id)
+		return
+	}
+	if !r.Side && e.losses().RestoredAt > r.EndedAt && e.suggestForTime(r.FireTime()) { // a heal knows what the archive lacks
+		return
+	}
 	changed := job.Version != r.Version
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)

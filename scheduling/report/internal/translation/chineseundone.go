@@ -42,5 +42,6 @@ var chineseUndone = Locale{
 	"Decide what may run again. To continue the run: %s. To run everything again: %s":                      "请决定哪些工作可以再次运行。继续该运行：%s。全部重新运行：%s",
 	"Another run for this time was started%s at %s: %s":                                                    "该时间的另一次运行%s于 %s 启动：%s",
 	"run %s, requested for %s": "运行 %s，为 %s 而请求",
-	"To make up the work: %s":  "补跑这些工作：%s",
+	"Its work was done by run %s after the backup from which the cluster was restored": "在用于恢复集群的备份之后，运行 %s 已完成它的工作",
+	"To make up the work: %s": "补跑这些工作：%s",
 }

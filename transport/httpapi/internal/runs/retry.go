@@ -2,6 +2,7 @@ package runs
 
 import (
 	"cmp"
+	"fmt"
 	"net/http"
 	"slices"
 
@@ -24,6 +25,9 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if err := a.checkNotDone(r); err != nil {
+		return err
+	}
 	if body.Latest {
 		return a.retryLatest(w, r)
 	}
@@ -35,6 +39,19 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 		_, err := checkRetry(auth.CallerOf(r), v, run, cmd)
 		return model.OpRetryRunWithOptions, cmd, err
 	})
+}
+
+// checkNotDone refuses the retry of a run whose time only the archive shows as done.
+func (a *API) checkNotDone(r *http.Request) error {
+	s := a.Lookup.State(a.View(r))
+	id, _ := lookup.FindRun(s.View, r.PathValue("id")) // the retry reports an unknown run
+	if run := s.Run(id); run != nil {
+		if doneBy := s.DoneAfterBackup(run); doneBy != "" {
+			return fmt.Errorf(`%w: the work of run %s was done by run %s after the backup from which the cluster was restored; to do it once more, use "rota run %s --time %s"`,
+				model.ErrConflict, id, doneBy, run.JobKey(), run.RunTime().Seconds())
+		}
+	}
+	return nil
 }
 
 // PlanRetry serves POST /v1/runs/{id}/retry/plan.
