@@ -32,7 +32,7 @@ func (p *makeUpPlanner) whyFullLoad(t undoneTime) string {
 		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.versionOfRow(t.job, t.Row))
 	}
 	if p.LacksLastSuccess(t.job, t.BackfillTime, p.Params) {
-		return "the last success before that time is no longer known, so a run would load all data again"
+		return "no success before that time is known, and later times have been loaded, so a run would load all data again"
 	}
 	return ""
 }

@@ -160,7 +160,7 @@ func (e *explanation) notDone(u *model.Undone) {
 // and a heal would only fail again before that.
 func (e *explanation) failedWaits(times []api.UndoneTime) {
 	const maxWaits = 20
-	if !slices.ContainsFunc(e.job.Version.Spec().Tasks, func(t model.Task) bool { return t.Driver == model.DriverWait }) {
+	if !slices.ContainsFunc(e.job.Version.Spec().Tasks, func(t model.Task) bool { return t.DriverKind().WaitsFor == model.WaitRun }) {
 		return
 	}
 	for _, u := range times[:min(len(times), maxWaits)] {
@@ -171,7 +171,7 @@ func (e *explanation) failedWaits(times []api.UndoneTime) {
 		if cause == nil || u.RunID == e.answer.RunID || u.LeftOut != "" {
 			continue
 		}
-		if t := e.job.Version.Task(cause.Task); t != nil && t.Driver == model.DriverWait {
+		if t := e.job.Version.Task(cause.Task); t != nil && t.DriverKind().WaitsFor == model.WaitRun {
 			e.lineWithCause(e.text("Before %s can be made up", u.Time.Seconds()), cause)
 		}
 	}

@@ -43,7 +43,7 @@ func (c *readerCase) statusReading() reading {
 	r := reading{
 		command: "status RUN",
 		table: []string{
-			"^State +" + c.run, `^main +\S+ +[-1] +(` + c.rowState() + ") ", c.says, `!^main +\S+ +2 `, "!original_time",
+			"^State +" + c.shownState(), `^main +\S+ +[-1] +(` + c.rowState() + ") ", c.says, `!^main +\S+ +2 `, "!original_time",
 			onlyIf(c.awaitsApproval(), "rota approve "+c.id),
 		},
 		json: []string{"^  " + jsonField("state", c.run), `"name": "main",\s+` + jsonField("state", c.task), "!original_time"},
@@ -126,7 +126,7 @@ func (c *readerCase) runReadings() []reading {
 	return []reading{
 		why,
 		{command: "why JOB", table: []string{c.id + "|paused"}, json: []string{c.id + "|paused"}},
-		{command: "runs JOB --state " + c.run, table: []string{c.id + ` +\S+ +` + c.run}, json: []string{c.id, state}},
+		{command: "runs JOB --state " + c.run, table: []string{c.id + ` +\S+ +` + c.shownState()}, json: []string{c.id, state}},
 		{command: "retry RUN --dry-run", codes: exitsWithZeroIf(c.run == "failed" || c.run == "cancelled")},
 	}
 }
@@ -185,7 +185,7 @@ func (c *readerCase) logReadings() []reading {
 
 func (c *readerCase) jobReadings() []reading {
 	job := reading{command: "job JOB", table: []string{c.id + ", " + c.run, "^main +" + c.driver.name}, json: []string{c.id, jsonField("state", c.run)}}
-	jobs := reading{command: "jobs --label case=JOB", table: []string{c.jobName + " .* " + c.run}, json: job.json}
+	jobs := reading{command: "jobs --label case=JOB", table: []string{c.jobName + " .* " + c.shownState()}, json: job.json}
 	switch c.name {
 	case "delayed":
 		job.table, jobs.table = []string{"^Delayed run +" + c.id}, []string{c.jobName, "!running"}
@@ -214,7 +214,7 @@ func (c *readerCase) ledgerReadings() []reading {
 	if c.run == "pending" {
 		fires.table = []string{"undecided .*" + c.id}
 	} else if c.ended() {
-		fires.table, account.table = append(fires.table, c.id+" +- +"+c.run), append(account.table, "1 "+c.run)
+		fires.table, account.table = append(fires.table, c.id+" +- +"+c.shownState()), append(account.table, "1 "+c.run)
 	}
 	if verdict == "ran" || verdict == "succeeded" {
 		verdict = "(late|" + verdict + ")" // a busy machine may start the run late
@@ -257,4 +257,12 @@ func (c *readerCase) checkMovedRun(settling context.Context) {
 	for _, command := range []string{"job JOB", "why RUN", "runs JOB", "backfill JOB", "audit"} {
 		c.check(settling, reading{command: command, table: []string{"!x{300}"}})
 	}
+}
+
+// shownState returns the state of the case's run in tables, which show an idle run as skipped.
+func (c *readerCase) shownState() string {
+	if c.run == "succeeded" && c.task == "skipped" {
+		return c.task
+	}
+	return c.run
 }

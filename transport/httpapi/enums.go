@@ -73,7 +73,7 @@ var fieldEnums = map[string][]string{
 
 	"model.Actor.kind":          actorKinds,
 	"model.Autoscale.provider":  {model.ProviderStandby, model.ProviderExec, model.ProviderWebhook},
-	"model.Backfill.trigger":    {model.TriggerHeal, model.TriggerBackfill},
+	"model.Backfill.trigger":    model.Triggers(),
 	"model.ClockShift.kind":     clockShifts,
 	"model.Constraint.operator": model.Choices("operator"),
 	"model.Container.pull":      model.Choices("pull"),

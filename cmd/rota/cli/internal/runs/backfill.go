@@ -99,7 +99,7 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 		return withParamAdvice(err)
 	}
 	if request.Failed {
-		err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the reason is given below")
+		err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below")
 		adviseUndone(a, cmd, api.Selection{Namespace: key.Namespace, Job: key.Name}, done.NotIncluded)
 		return err
 	}

@@ -115,7 +115,7 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the reason is given below")
+	err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below")
 	if a.JSON() {
 		return err
 	}

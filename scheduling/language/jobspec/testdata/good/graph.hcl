@@ -1,8 +1,8 @@
 variable "prefix" { default = "day" }
 
 job "graph" {
-  timeout = "2h"
-  after   = ["load", "import"]
+  timeout    = "2h"
+  after      = ["load", "import"]
   after_when = "all"
 
   param "day" {
