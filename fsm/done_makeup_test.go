@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -122,29 +123,30 @@ func TestARenamedTaskIsUnsafeToResume(t *testing.T) {
 }
 
 func TestACancelledRepeatOfAFollowerKeepsTheEarlierResult(t *testing.T) {
-	for _, c := range []struct {
-		failing, want string
-		stillActive   bool
-	}{{"", "", false}, {"bill/1", "bill/1 mail", false}, {"", "", true}} {
-		l := doneLab(t, process("main"))
-		b := spec("b", 0, billing()...)
-		b.After, b.RunOverlap = []string{"a"}, model.OverlapQueue
-		l.put(b)
-		upstream := l.night(nil)
-		first := First(l.view().ActiveRuns(key("b")))
-		if c.stillActive {
-			l.byHand(forTimeOf(upstream, StartRun{}), nil)
-		}
-		l.play(first.ID, map[string]int{c.failing: 1})
-		if !c.stillActive {
-			l.byHand(forTimeOf(upstream, StartRun{}), nil)
-		}
-		l.must(model.OpCancelRun, CancelRun{At: l.now, ID: First(l.view().ActiveRuns(key("b"))).ID})
-		l.healUndone("b", upstream.ScheduledAt)
-		got := ""
-		l.drainJob("b", func(_ *model.Run, ran string) { got = ran })
-		if got != c.want {
-			t.Errorf("%+v: the heal runs %q", c, got)
+	for failing, want := range map[string]string{"": "", "bill/1": "bill/1 mail"} {
+		for _, order := range []string{"end repeat cancel", "repeat end cancel", "repeat cancel end"} {
+			l := doneLab(t, process("main"))
+			b := spec("b", 0, billing()...)
+			b.After, b.RunOverlap = []string{"a"}, model.OverlapQueue
+			l.put(b)
+			upstream := l.night(nil)
+			first := First(l.view().ActiveRuns(key("b")))
+			for step := range strings.FieldsSeq(order) {
+				switch active := slices.Collect(l.view().ActiveRuns(key("b"))); step {
+				case "end":
+					l.play(first.ID, map[string]int{failing: 1})
+				case "repeat":
+					l.byHand(forTimeOf(upstream, StartRun{}), nil)
+				default:
+					l.must(model.OpCancelRun, CancelRun{At: l.now, ID: active[len(active)-1].ID})
+				}
+			}
+			l.healUndone("b", upstream.ScheduledAt)
+			got := ""
+			l.drainJob("b", func(_ *model.Run, ran string) { got = ran })
+			if got != want {
+				t.Errorf("%s: the heal runs %q, want %q", order, got, want)
+			}
 		}
 	}
 }
@@ -256,4 +258,39 @@ func TestResumedLoadsContinueFromEachOther(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAResumedLoadNeverStartsAtItsOwnTime(t *testing.T) {
+	extract, store := process("extract"), process("store", "extract")
+	extract.Args = []string{"${run.task_last_success}"}
+	l := doneLab(t, extract, store)
+	loaded := l.night(nil).RunTime()
+	failed := l.night(map[string]int{"store": 1})
+	store.Args = []string{"${tasks.extract.output}"}
+	l.put(doneSpec(extract, store))
+	if n := l.view().renewLoads(failed, l.view().LatestVersion(key("a"))); n.taskLastSuccess["extract"] != loaded || len(n.from) > 0 {
+		t.Errorf("the run would be resumed with %+v", n)
+	}
+}
+
+func TestAResumedRunDecidesAgainBetweenItsLoads(t *testing.T) {
+	full, changes := process("full", "prepare"), process("changes", "prepare")
+	reads := []string{model.LastSuccessReference}
+	full.When, full.Exprs = "${expr.0}", []model.Expr{{Source: `run.last_success == ""`, Reads: reads}}
+	changes.When, changes.Exprs = "${expr.0}", []model.Expr{{Source: `run.last_success != ""`, Reads: reads}}
+	l := doneLab(t, process("prepare"), full, changes)
+	var runs []*model.Run
+	for range 2 {
+		run := l.night(nil)
+		l.took(l.decideWait(run.ID, "changes", WaitSkip))
+		l.took(l.decideWait(run.ID, "full", WaitRelease))
+		l.play(run.ID, map[string]int{"full": 1})
+		runs = append(runs, run)
+	}
+	l.healUndone("a", runs[0].ScheduledAt, runs[1].ScheduledAt)
+	if l.view().Shard(runs[0].ID, "full", 0).Wait != nil {
+		l.took(l.decideWait(runs[0].ID, "full", WaitRelease))
+	}
+	l.play(runs[0].ID, nil)
+	l.wantStates(runs[1].ID, "running: changes=pending full=pending prepare=succeeded")
 }

@@ -237,7 +237,7 @@ func settleCovered(c *change, b *model.Backfill, at model.Time) bool {
 // withdrawCovered applies settleCovered to the times whose runs have been waiting for a load that has just succeeded.
 func withdrawCovered(c *change, load *model.Run, at model.Time) {
 	key := load.JobKey()
-	if !load.DidRegularWork() || !readsSuccesses(load) || c.counted(tableRuns, backfillCount, rowkey.Job(key)) == 0 {
+	if !c.supports(model.FeatureWholeLoads) || !load.DidRegularWork() || !readsSuccesses(load) || c.counted(tableRuns, backfillCount, rowkey.Job(key)) == 0 {
 		return
 	}
 	for _, r := range slices.Collect(c.ActiveRuns(key)) {

@@ -142,7 +142,11 @@ func restoreFollowerTime(c *change, r *model.Run) {
 	switch prior := old.Prior; {
 	case old.RunID != r.ID && old.Outcome == "" && !r.NeverRan():
 		f.Prior = &model.RunForTime{RunID: r.ID, Result: r.State, EndedAt: r.EndedAt, NoWork: c.didNoWork(r)}
-	case old.RunID == r.ID && prior != nil && r.NeverRan():
+	case old.RunID != r.ID || !r.NeverRan():
+		return
+	case c.activeFollowerRun(r) != "":
+		f.RunID, f.Result, f.EndedAt, f.NoWork, f.Failure = c.activeFollowerRun(r), "", 0, false, nil
+	case prior != nil:
 		f.RunID, f.Result, f.EndedAt, f.NoWork, f.Prior = prior.RunID, prior.Result, prior.EndedAt, prior.NoWork, nil
 		if prior.Result != model.RunCancelled {
 			f.Failure = cmp.Or(c.Run(prior.RunID), &model.Run{}).Failure
@@ -151,6 +155,16 @@ func restoreFollowerTime(c *change, r *model.Run) {
 		return
 	}
 	c.putFire(&f)
+}
+
+// activeFollowerRun returns the ID of the newest active run that follows a job for the same time as r, or "".
+func (v *View) activeFollowerRun(r *model.Run) (id string) {
+	for other := range v.rivalsOf(r) {
+		if other.FollowedAt == r.FollowedAt && other.HasOwnFire() {
+			id = other.ID
+		}
+	}
+	return id
 }
 
 func hasGivenParams(run *model.Run) bool {
