@@ -59,7 +59,7 @@ func testRunOptions(t *testing.T, s *site) {
 	if !run.NotBefore.Time().Equal(at) {
 		t.Errorf("the run starts at %s, want %s", run.NotBefore, at)
 	}
-	tab.WaitFor("run.time is midnight in Berlin", `document.querySelector('.facts time[datetime="2026-02-28T23:00:00Z"]')`)
+	tab.WaitFor("run.time is the scheduled time of that day in Berlin", `document.querySelector('.facts time[datetime="2026-03-01T01:30:00Z"]')`)
 }
 
 func testBackfill(t *testing.T, s *site) {
