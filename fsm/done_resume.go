@@ -137,10 +137,8 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 // findUnsafeStep returns the first task whose result a retry cannot rely on, or whose work it would repeat. The
 // tasks in repeatable may be repeated.
 func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[string]bool, at model.Time) (task, why string) {
-	added := slices.IndexFunc(plan.steps, func(step retryStep) bool { return step.action == model.RetryAdds })
-	if removed := v.removedTaskWithWork(run, plan); removed != "" && added >= 0 {
-		task = plan.steps[added].task.Name
-		return task, "task " + task + " is new, and may repeat the work of the removed task " + removed
+	if task, why = v.findRenamedTask(run, plan); why != "" {
+		return task, why
 	}
 	keptBefore := map[string]string{} // for each task, the first kept task among itself and its ancestors
 	for _, step := range plan.steps {
@@ -161,9 +159,10 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[st
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], t.Name)
 		case hasCleanedUp(&step, rt) && keptBefore[t.Name] != "":
 			return keptBefore[t.Name], fmt.Sprintf("task %s has run since task %s succeeded, and may have undone it", t.Name, keptBefore[t.Name])
-		case hasWork && (step.action == model.RetryRepeats || t.CallsJob() && step.changed):
+		case !hasWork:
+		case step.action == model.RetryRepeats || t.CallsJob() && step.changed:
 			return t.Name, "the work that has succeeded in task " + t.Name + " would run again"
-		case hasWork && t.CallsJob() && step.action == model.RetryContinues:
+		case t.CallsJob() && step.action == model.RetryContinues:
 			if why := v.whyCallsAreUnsafe(rt, at); why != "" {
 				return t.Name, why
 			}
@@ -172,14 +171,16 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[st
 	return "", ""
 }
 
-// removedTaskWithWork returns a task that has done work and that the new version lacks, or "". It may have been renamed.
-func (v *View) removedTaskWithWork(run *model.Run, plan *retryPlan) string {
+// findRenamedTask is findUnsafeStep for a new task, which may be a removed task under another name.
+func (v *View) findRenamedTask(run *model.Run, plan *retryPlan) (task, why string) {
+	added := slices.IndexFunc(plan.steps, func(step retryStep) bool { return step.action == model.RetryAdds })
 	for _, rt := range v.removedTasks(run.ID, plan.now) {
-		if v.taskHasDoneWork(run, rt) {
-			return rt.Name
+		if added >= 0 && v.taskHasDoneWork(run, rt) {
+			task = plan.steps[added].task.Name
+			return task, "task " + task + " is new, and may repeat the work of the removed task " + rt.Name
 		}
 	}
-	return ""
+	return "", ""
 }
 
 // hasCleanedUp reports whether a task has run after the failure of a task that the retry repeats.
