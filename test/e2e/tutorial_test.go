@@ -41,7 +41,7 @@ func TestTutorial(t *testing.T) {
 	b.rota("retry", id, "--update")
 	b.wantOutput(id, "publish", "sales of 2026-03-01: 7")
 
-	b.rota("backfill", "sales", "--from", "2026-03-03T00:00:00+09:00", "--to", "2026-03-05T00:00:00+09:00")
+	b.rota("backfill", "sales", "--from", "2026-03-03", "--to", "2026-03-05")
 	runs := b.backfilled("sales", 2)
 	b.wantOutput(runs[0].ID, "publish", "sales of 2026-03-02: 9")
 	if task := b.task(runs[1].ID, "publish"); !strings.Contains(task.Reason, "its condition is false") {
