@@ -239,7 +239,7 @@ func lacksSuccess(v *View, r *model.Run) bool {
 
 // LacksLastSuccess reports whether a new run for a past time of a job would load all data again. given are the params of
 // the request.
-func (v *View) LacksLastSuccess(key model.JobKey, t BackfillTime, given map[string]string) bool {
+func LacksLastSuccess(v *View, key model.JobKey, t BackfillTime, given map[string]string) bool {
 	job := v.Job(key)
 	if job == nil || !isIncremental(v.Version(key, job.Version)) {
 		return false

@@ -161,7 +161,7 @@ func TestARunForAnOldTimeNeedsItsLastSuccessOrAgain(t *testing.T) {
 		work(l, "old", nil)
 
 		l.load("r5", "", "")
-		if !l.view().LacksLastSuccess(key("a"), BackfillTime{Time: old}, nil) || l.view().LacksLastSuccess(key("a"), BackfillTime{Time: l.now}, nil) {
+		if !LacksLastSuccess(l.view(), key("a"), BackfillTime{Time: old}, nil) || LacksLastSuccess(l.view(), key("a"), BackfillTime{Time: l.now}, nil) {
 			t.Error("only the old time must lack its value")
 		}
 		l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, old)

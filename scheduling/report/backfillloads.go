@@ -11,7 +11,7 @@ import (
 // those of the request.
 func (s *State) leaveOutFullLoads(p *PastTimes, params map[string]string) {
 	before := len(p.Times)
-	p.Times = slices.DeleteFunc(p.Times, func(t fsm.BackfillTime) bool { return s.LacksLastSuccess(p.JobKey, t, params) })
+	p.Times = slices.DeleteFunc(p.Times, func(t fsm.BackfillTime) bool { return fsm.LacksLastSuccess(s.View, p.JobKey, t, params) })
 	if len(p.Times) == before {
 		return
 	}
@@ -31,7 +31,7 @@ func (p *makeUpPlanner) whyFullLoad(t undoneTime) string {
 		}
 		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.versionOfRow(t.job, t.Row))
 	}
-	if p.LacksLastSuccess(t.job, t.BackfillTime, p.Params) {
+	if fsm.LacksLastSuccess(p.View, t.job, t.BackfillTime, p.Params) {
 		return "no success before that time is known, and later times have been loaded, so a run would load all data again"
 	}
 	return ""
