@@ -65,8 +65,8 @@ func latestRunOf(f *model.Fire, b *model.Backfill) model.RunForTime {
 	return model.RunForTime{}
 }
 
-// LatestRun returns the run that decides whether a time is done: the latest ended one that counts for it. row and b are as
-// for [UndoneAs].
+// LatestRun returns the most recently ended run that counts for a time. Its result decides whether the time is done.
+// The parameters row and b are as for [UndoneAs].
 func LatestRun(row *model.Fire, b *model.Backfill) model.RunForTime {
 	return latestRunOf(row, b.Counted())
 }

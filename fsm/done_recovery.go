@@ -58,8 +58,8 @@ func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.SideParams != nil)
 }
 
-// repeatsSideRun reports whether the failure in t is one that the side run r can end: that of side runs with the same
-// parameters, or that of a group to which only side runs belong.
+// repeatsSideRun reports whether the side run r can end the failure in t. It can if only side runs have failed and the
+// latest had the same parameters, or if the group contains only side runs.
 func (v *View) repeatsSideRun(t *model.Trouble, r *model.Run) bool {
 	return bytes.Equal(t.SideParams, model.ParamsDigest(r.Params)) || !v.Spec(r).HasRegularRunsIn(t.Group)
 }

@@ -41,7 +41,8 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	return true
 }
 
-// repeatsRequest reports whether b asks for a run that its time has had. Runs that did not count leave room for one that does.
+// repeatsRequest reports whether b duplicates the earlier request old. A regular request does not duplicate a request
+// whose runs did not count for the time.
 func repeatsRequest(b, old *model.Backfill) bool {
 	return b.IsSide() || !old.Uncounted || old.Prior != nil
 }

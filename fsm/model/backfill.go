@@ -61,7 +61,7 @@ type Backfill struct {
 	// Uncounted is true if the latest run does not decide whether the time is done, because it is a side run or was
 	// cancelled before it started.
 	Uncounted bool `codec:"un,omitempty" json:"uncounted,omitempty"`
-	// NoWork is as in [RunForTime]. Prior is the last run before the latest one that counted for the time.
+	// NoWork is set if the latest run did no work. Prior is the previous run that counted for the time.
 	NoWork bool        `codec:"nw,omitempty" json:"-"`
 	Prior  *RunForTime `codec:"pr,omitempty" json:"-"`
 	// Upstream is copied from the time's ledger row, which may leave memory before the run is created.

@@ -56,7 +56,7 @@ type Config struct {
 	Heard func(ctx context.Context, node string) string
 	// Gossip returns what this node's gossip believes of another. It may be nil.
 	Gossip func(node string) model.Gossip
-	// WithPastTime returns a view that also has what the archive knows about a time of a job. It may be nil.
+	// WithPastTime returns a view that includes the archived records for one time of a job. It may be nil.
 	WithPastTime func(v *fsm.View, job model.JobKey, t model.Time) *fsm.View
 	// Load returns what a node said of its machine lately, if anything.
 	Load   func(node string) (model.NodeLoad, bool)

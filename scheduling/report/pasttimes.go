@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/archive"
 )
 
-// pastState is a state that also has what the archive knows about some past times, so that heal, backfill and "rota why"
+// pastState is a state that includes the archived records for some past times, so that heal, backfill and "rota why"
 // apply the same rule to the times that have left memory.
 type pastState struct {
 	*State
@@ -63,7 +63,7 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 	return p
 }
 
-// WithPastTime returns a disposable view that also has what the archive knows about one time of a job.
+// WithPastTime returns a disposable view that includes the archived records for one time of a job.
 func (s *State) WithPastTime(job model.JobKey, t model.Time) *fsm.View {
 	const maxRecords = 10_000
 	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).View

@@ -64,7 +64,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	b := fsm.First(e.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
 	if requested {
-		e.suggestForTime(b.Time) // the first suggestion is the one that is shown
+		e.suggestForTime(b.Time) // only the first suggestion is shown
 	}
 	e.explainNoRow(r, zone)
 	if requested {

@@ -156,8 +156,8 @@ func (e *explanation) notDone(u *model.Undone) {
 	}
 }
 
-// failedWaits adds the causes of the undone times that have failed in a wait for another job. Each says what to repair first,
-// and a heal would only fail again before that.
+// failedWaits adds the causes of the undone times that have failed in a wait for another job. Each cause names the job
+// that must be repaired before a heal can succeed.
 func (e *explanation) failedWaits(times []api.UndoneTime) {
 	const maxWaits = 20
 	if !slices.ContainsFunc(e.job.Version.Spec().Tasks, func(t model.Task) bool { return t.DriverKind().WaitsFor == model.WaitRun }) {

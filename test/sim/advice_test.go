@@ -88,7 +88,7 @@ func (w *week) followAdvice() (unsafe map[string]bool) {
 	}
 }
 
-// These match a time that a command lists as unsafe to resume, and one that "rota why" names.
+// These patterns match the times that heal and "rota why" report as unsafe to resume.
 var (
 	leftOutTime  = regexp.MustCompile(`(?m)^  (\w+) for (\d{4}-\S+Z): `)
 	leftOutInWhy = regexp.MustCompile(`A heal leaves out (\S+Z), because`)
