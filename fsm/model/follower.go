@@ -38,26 +38,19 @@ func (s *JobSpec) ZoneOfRun(r *Run) string {
 	return cmp.Or(name, r.InheritedZone)
 }
 
-// Explicit returns a stored job as clients see it. It has the values that the job relies on, and that it would no longer
-// get by default if it were applied again. inheritsZone is as in [JobVersion].
-func (s *JobSpec) Explicit(inheritsZone bool) *JobSpec {
-	explicit := *s
+func (s *JobSpec) spellOutFollower(inheritsZone bool) {
 	if s.lacksAfterWhen() {
-		explicit.AfterWhen = AfterAll
+		s.AfterWhen = AfterAll
 	}
 	if s.AfterWhen == AfterSameDay {
-		explicit.AfterTimezone = cmp.Or(s.AfterTimezone, "UTC")
+		s.AfterTimezone = cmp.Or(s.AfterTimezone, "UTC")
 	}
 	if !inheritsZone && s.LacksZone() && (len(s.After) > 0 || s.usesZone() || s.mentionsRunTimeVariable()) {
-		explicit.Timezone = "UTC"
+		s.Timezone = "UTC"
 	}
-	return &explicit
 }
 
 func (s *JobSpec) mentionsRunTimeVariable() bool {
 	encoded := Marshal(s)
 	return bytes.Contains(encoded, []byte("ROTA_RUN_TIME")) || bytes.Contains(encoded, []byte("ROTA_RUN_ORIGINAL_TIME"))
 }
-
-// ExplicitSpec returns [JobSpec.Explicit] for the version.
-func (v *JobVersion) ExplicitSpec() *JobSpec { return v.Spec().Explicit(v.InheritsZone) }

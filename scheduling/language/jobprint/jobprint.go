@@ -78,7 +78,7 @@ func (f File) JSON() string {
 
 // Reproduces reports whether a text is a valid job file that declares exactly the contents of f.
 func Reproduces(text string, f File) bool {
-	c, diags := jobspec.Decode([]jobspec.Source{{Bytes: []byte(text)}}, jobspec.Options{NoInputs: true})
+	c, diags := jobspec.Decode([]jobspec.Source{{Bytes: []byte(text)}}, jobspec.Options{NoInputs: true, IsStored: jobspec.AssumeStored})
 	read := File{Defaults: c.Defaults, Pools: c.Pools, Calendars: c.Calendars, Receivers: c.Receivers, Apps: c.Apps, Jobs: c.Jobs}
 	return !diags.HasErrors() && read.JSON() == f.JSON()
 }

@@ -24,8 +24,9 @@ type Options struct {
 	// NoInputs indicates that the caller cannot supply values for variables, as for a file in an API request. It only
 	// changes the error message for a variable without a value.
 	NoInputs bool
-	// stored is set for the source of a stored job, which need not meet the requirements for applying a job.
-	stored bool
+	// IsStored reports whether the cluster already has exactly this job, which is then exempt from [Refusals]. It is
+	// called only for jobs that would be refused. If it is nil, no job is exempt.
+	IsStored func(*model.JobSpec) bool
 	// ReadFile reads a file that a calendar in the named source refers to; see ReadBeside. If it is nil, as on a
 	// server, such a calendar is rejected.
 	ReadFile func(source, path string) ([]byte, error)
@@ -54,7 +55,7 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 func newDecoder(opt Options, work int) *decoder {
 	report := &reporter{detach: opt.Limits.HeldTokens > 0}
 	d := &decoder{
-		stored:    opt.stored,
+		isStored:  opt.IsStored,
 		namespace: cmp.Or(opt.Namespace, model.DefaultNamespace),
 		seen:      make(map[model.JobKey]hcl.Range),
 		declared:  make(map[string]map[string]hcl.Range),
@@ -88,7 +89,7 @@ func (d *decoder) run(sources []Source, inputs []Input) (Content, hcl.Diagnostic
 // decoder is the state of one call.
 type decoder struct {
 	namespace string
-	stored    bool // Options.stored
+	isStored  func(*model.JobSpec) bool // Options.IsStored
 	report    *reporter
 	env       *env
 	files     []file // those whose syntax is right
@@ -264,7 +265,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	if !defaults.Empty() {
 		defaults.Fill(&j.spec)
 	}
-	j.validate(d.stored)
+	j.validate(d.refusalsOf)
 	if d.report.diags.HasErrors() {
 		j.reportEarlyWarnings()
 	}

@@ -167,10 +167,11 @@ func replaceRanges(text string, ranges []hcl.Range, with string) string {
 
 // CheckSource compares a block that MaskSource has returned with the spec that it belongs to. The block is verified if
 // it evaluates to that spec, apart from secrets. It is only plausible if it belongs to that job but cannot be evaluated
-// alone, because it uses variables, local values or the defaults of its namespace.
+// alone, because it uses variables, local values or the defaults of its namespace. It is neither if the job was stored
+// without a default that the block would get now.
 func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	body := parseJobSource(text, spec.Name)
-	if body == nil {
+	if body == nil || !spec.WithDefaults().SameDefinition(spec) {
 		return false, false
 	}
 	values, lists := secretRanges(body)
@@ -182,7 +183,7 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		return true, false
 	}
 	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
-	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true, stored: true})
+	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true, IsStored: AssumeStored})
 	if diags.HasErrors() || len(content.Jobs) != 1 {
 		return false, false
 	}
@@ -196,11 +197,11 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		got.Schedules[i].Calendar, got.Schedules[i].Pins = spec.Schedules[i].Calendar, spec.Schedules[i].Pins // the cluster adds these
 	}
 	got.AfterTimezone = cmp.Or(got.AfterTimezone, spec.AfterTimezone) // the cluster adds this too
-	if bytes.Equal(model.Marshal(got), model.Marshal(spec)) {
+	if bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec)) {
 		return true, true
 	}
 	inheritedBy(got, spec).Fill(got)
-	return bytes.Equal(model.Marshal(got), model.Marshal(spec)), false
+	return bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec)), false
 }
 
 // usesDeclarations reports whether a body refers to variables, files, or local values other than the job's own.

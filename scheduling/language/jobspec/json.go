@@ -104,7 +104,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	spec.Namespace = cmp.Or(spec.Namespace, d.namespace)
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
-	broken := slices.Concat(spec.WithoutMasks().Validate(), CheckJob(spec), spec.CheckAfterWhen())
+	broken := slices.Concat(spec.WithoutMasks().Validate(), CheckJob(spec), d.refusalsOf(spec))
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -18,25 +18,24 @@ import (
 )
 
 // validate checks what the blocks mean together. What follows only from a
-// problem that was already reported is not reported again. stored is as in Options.
-func (j *jobBlock) validate(stored bool) {
+// problem that was already reported is not reported again.
+func (j *jobBlock) validate(refusals func(*model.JobSpec) []*model.FieldError) {
 	for i, s := range j.schedules {
 		s.compile(j.spec.Key(), &j.spec.Schedules[i])
 	}
 	j.dropDuplicateTasks()
 	j.checkReferences()
 	broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
-	if !stored {
-		broken = append(broken, j.spec.CheckAfterWhen()...)
-	}
-	if len(broken) > 0 {
+	isValid := len(broken) == 0
+	if broken = append(broken, refusals(&j.spec)...); len(broken) > 0 {
 		owners := j.owners()
 		for _, e := range broken {
 			j.reportField(owners, e)
 		}
-		return
 	}
-	j.checkTypes()
+	if isValid {
+		j.checkTypes()
+	}
 }
 
 // CheckJob makes the checks that JobSpec.Validate leaves out, apart from schedules: patterns of constraints, zones and expressions.

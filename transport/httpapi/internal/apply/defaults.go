@@ -12,7 +12,8 @@ import (
 )
 
 // withDefaults returns the jobs of a request with the defaults of their namespaces, of which the request may bring new
-// ones. The notify blocks among them are an admin's, so the caller's rights are checked before those are added.
+// ones, and then with rota's own. The notify blocks of a namespace are an admin's, so the caller's rights are checked before
+// those are added.
 func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpec, error) {
 	jobs, sent := slices.Clone(put.Jobs), defaultsByNamespace(put)
 	for i := range jobs {
@@ -30,6 +31,7 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 		if d != nil {
 			d.Fill(&jobs[i])
 		}
+		jobs[i] = *jobs[i].WithDefaults()
 	}
 	return jobs, nil
 }

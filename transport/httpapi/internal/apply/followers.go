@@ -12,9 +12,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// completeFollowers checks after_when in the jobs of a request, and fills in after_timezone. For each job, it returns
-// whether the job inherits its time zone.
-func completeFollowers(v *fsm.View, jobs []model.JobSpec) (inheritsZone []bool, err error) {
+// fillAfterTimezones fills in after_timezone in the jobs of a request.
+func fillAfterTimezones(v *fsm.View, jobs []model.JobSpec) error {
 	upstream := upstreamZones{view: v, sent: map[model.JobKey]*model.JobSpec{}, found: map[model.JobKey][]string{}}
 	for i := range jobs {
 		upstream.sent[jobs[i].Key()] = &jobs[i]
@@ -22,18 +21,11 @@ func completeFollowers(v *fsm.View, jobs []model.JobSpec) (inheritsZone []bool, 
 	var wrong []api.Diagnostic
 	for i := range jobs {
 		spec := &jobs[i]
-		for _, e := range append(spec.CheckAfterWhen(), upstream.fill(spec)...) {
+		for _, e := range upstream.fill(spec) {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", spec.Key(), e)})
 		}
 	}
-	for i := range jobs {
-		inherits := jobs[i].LacksZone() && v.Settings().CheckFeature(model.FeatureInheritedZones) == nil
-		if job := v.Job(jobs[i].Key()); job != nil {
-			inherits = keepImplicit(&jobs[i], inherits, v.Version(job.Key(), job.Version))
-		}
-		inheritsZone = append(inheritsZone, inherits)
-	}
-	return inheritsZone, respond.Refused(wrong[:min(len(wrong), maxDiagnostics)])
+	return respond.Refused(wrong[:min(len(wrong), maxDiagnostics)])
 }
 
 // keepImplicit removes the values from a job that only spell out what its stored version omits, so that writing back a

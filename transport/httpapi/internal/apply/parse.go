@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -43,6 +44,10 @@ func parseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (submissi
 
 func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (submission, []api.Diagnostic) {
 	opt.Limits = jobFileLimits
+	opt.IsStored = func(spec *model.JobSpec) bool { // comparing secrets would let a caller test guesses
+		stored := currentVersion(v, spec.Key())
+		return stored != nil && stored.ExplicitSpec().Redacted().SameDefinition(spec.Redacted())
+	}
 	content, diags := jobspec.Decode(sources, opt)
 	if !diags.HasErrors() {
 		diags = content.CheckPools(v.PoolLimit)

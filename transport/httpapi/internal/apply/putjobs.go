@@ -84,10 +84,10 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	}
 	keepJobSecrets(v, put, jobs, readOnly)
 	keepOmittedDrivers(v, jobs)
-	inheritsZone, err := completeFollowers(v, jobs)
-	if err != nil {
+	if err := fillAfterTimezones(v, jobs); err != nil {
 		return nil, err
 	}
+	changed, inheritsZone := keepStored(v, jobs)
 	whole := *put
 	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
 	others := dependents(v, put)
@@ -103,7 +103,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	for i := range jobs {
 		command.Jobs[i].InheritsZone = inheritsZone[i]
 	}
-	if err := checkSharedLastSuccess(v, whole.Jobs[:len(jobs)]); err != nil {
+	if err := cmp.Or(checkRefusals(changed), checkSharedLastSuccess(v, whole.Jobs[:len(jobs)])); err != nil {
 		return nil, err
 	}
 	for i, version := range others {

@@ -2,12 +2,16 @@ package apply
 
 import (
 	"bytes"
+	"fmt"
 	"net/http"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // dropUnchanged removes the pools, defaults, executor apps and heartbeat from a request if its caller may not declare them and they
@@ -37,4 +41,42 @@ func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
 		stored := v.Receiver(spec.Key())
 		return spec.IsHeartbeat() && stored != nil && len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
 	})
+}
+
+func currentVersion(v *fsm.View, key model.JobKey) *model.JobVersion {
+	if job := v.Job(key); job != nil {
+		return v.Version(key, job.Version)
+	}
+	return nil
+}
+
+// keepStored replaces each job that only spells out what its stored version omits with that version, so that writing
+// back a job as it was read changes nothing. It returns the other jobs as they were sent, and for each job whether it
+// inherits its time zone.
+func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inheritsZone []bool) {
+	for i := range jobs {
+		spec, stored := &jobs[i], currentVersion(v, jobs[i].Key())
+		inherits := spec.LacksZone() && v.Settings().CheckFeature(model.FeatureInheritedZones) == nil
+		if stored != nil && stored.ExplicitSpec().SameDefinition(spec) {
+			*spec, inherits = *stored.Spec(), stored.InheritsZone
+		} else {
+			changed = append(changed, *spec)
+			if stored != nil {
+				inherits = keepImplicit(spec, inherits, stored)
+			}
+		}
+		inheritsZone = append(inheritsZone, inherits)
+	}
+	return changed, inheritsZone
+}
+
+// checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed.
+func checkRefusals(jobs []model.JobSpec) error {
+	var wrong []api.Diagnostic
+	for i := 0; i < len(jobs) && len(wrong) < maxDiagnostics; i++ {
+		for _, e := range jobspec.Refusals(&jobs[i]) {
+			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", jobs[i].Key(), e)})
+		}
+	}
+	return respond.Refused(wrong[:min(len(wrong), maxDiagnostics)])
 }

@@ -133,6 +133,12 @@ func (f *File) report(diags hcl.Diagnostics) error {
 // says how many problems there are. The environment gives values to variables,
 // too.
 func Load(ctx context.Context, vars *Variables, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
+	return LoadForCluster(ctx, nil, vars, paths, namespace, stdin, stderr)
+}
+
+// LoadForCluster is like Load, but accepts the jobs for which isStored returns true even if they could not be created
+// any more. See [jobspec.Options].
+func LoadForCluster(ctx context.Context, isStored func(*model.JobSpec) bool, vars *Variables, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
 	sources, err := Read(ctx, paths, stdin)
 	if err != nil {
 		return nil, err
@@ -141,7 +147,8 @@ func Load(ctx context.Context, vars *Variables, paths []string, namespace string
 	if err != nil {
 		return nil, err
 	}
-	file, err := Decode(sources, options.Inputs, namespace, stderr)
+	options.IsStored = isStored
+	file, err := decode(sources, options, stderr)
 	if err != nil {
 		return nil, err
 	}
@@ -159,9 +166,13 @@ func decodeInParallel(sources []jobspec.Source, options jobspec.Options) (jobspe
 
 // Decode is Load for texts that are at hand.
 func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
-	read, options := sources, localOptions(namespace, inputs)
+	return decode(sources, localOptions(namespace, inputs), stderr)
+}
+
+func decode(sources []jobspec.Source, options jobspec.Options, stderr io.Writer) (*File, error) {
+	read := sources
 	content, diags := decodeInParallel(sources, options)
-	for _, input := range inputs {
+	for _, input := range options.Inputs {
 		sources = append(sources, input.Source)
 	}
 	file := &File{Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, content: content, sources: sources, stderr: stderr, read: read, options: options}

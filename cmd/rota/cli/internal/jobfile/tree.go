@@ -144,7 +144,9 @@ func (f *File) unreadSources() ([]jobspec.Source, error) {
 
 // jobsOf returns the jobs that some sources define, each with its file; false if the sources have errors.
 func (f *File) jobsOf(sources []jobspec.Source) (map[model.JobKey]string, bool) {
-	content, diags := jobspec.Decode(sources, f.options)
+	options := f.options
+	options.IsStored = jobspec.AssumeStored
+	content, diags := jobspec.Decode(sources, options)
 	defined := make(map[model.JobKey]string, len(content.Jobs))
 	for i := range content.Jobs {
 		defined[content.Jobs[i].Key()] = content.Sources[i].File

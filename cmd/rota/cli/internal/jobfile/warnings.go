@@ -23,7 +23,7 @@ func Warnings(content *jobspec.Content, now time.Time) (found []lint.Finding) {
 		found = append(found, lint.Finding{Text: text})
 	}
 	for i := range content.Jobs {
-		job := &content.Jobs[i]
+		job := content.Jobs[i].WithDefaults()
 		found = append(found, lint.Warnings(job)...)
 		for _, text := range cronspec.Warnings(job, model.At(now)) {
 			found = append(found, lint.Finding{Job: job.Key(), Text: text})

@@ -2,6 +2,7 @@ package jobfiles
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -77,14 +78,14 @@ func applyCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// withFiles returns the body of a command that sends job files to an agent. It sends no request if the files have
+// withFiles returns the body of a command that sends job files to an agent. It does not send them if the files have
 // errors or do not fit the prune flags.
 func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(*cobra.Command, *api.Client, *jobfile.File) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := a.UseContext(cmd); err != nil { // for the namespace
 			return err
 		}
-		file, err := jobfile.Load(cmd.Context(), vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+		file, err := jobfile.LoadForCluster(cmd.Context(), storedJobs(a, cmd), vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
 		if err != nil {
 			return err
 		}
@@ -97,6 +98,24 @@ func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(
 			}
 			return run(cmd, client, file)
 		})(cmd, args)
+	}
+}
+
+// storedJobs returns a function that reports whether the cluster already has exactly the given job. A cluster that
+// cannot be reached is asked only once.
+func storedJobs(a *app.App, cmd *cobra.Command) func(*model.JobSpec) bool {
+	reachable := true
+	return func(spec *model.JobSpec) (same bool) {
+		if !reachable {
+			return false
+		}
+		err := a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			job, err := client.Job(cmd.Context(), spec.Key(), 0)
+			same = err == nil && job.Spec.SameDefinition(spec.Redacted())
+			return err
+		})(cmd, nil)
+		reachable = err == nil || errors.Is(err, model.ErrNotFound)
+		return same
 	}
 }
 
