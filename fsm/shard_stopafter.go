@@ -1,6 +1,18 @@
 package fsm
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"cmp"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// These limit the lower bound that a job's usual duration gives to the default stop_after. Apply reads them, so changing
+// them requires a new log format.
+const (
+	minUsualStopAfter = model.Duration(30 * time.Second)
+	maxUsualStopAfter = model.Duration(2 * time.Minute)
+)
 
 // setStopAfter stores in a newly armed attempt how long it may continue without contact (rule 27). The bounds must not
 // be derived later, because an update of the run can change the constraints on which they depend.
@@ -13,9 +25,25 @@ func setStopAfter(c *change, run *model.Run, s *model.Shard, node *model.Node) {
 		return
 	}
 	s.Current.StopAfterUpper = model.LongestDefaultStopAfter
-	if c.Spec(run).PinnedNode(task) != "" { // no other node could replace it
+	switch {
+	case c.Spec(run).PinnedNode(task) != "": // no other node could replace it
 		s.Current.StopAfterLower = model.LongestDefaultStopAfter
+	case c.supports(model.FeatureUsualStopAfter):
+		s.Current.StopAfterLower = c.usualStopAfter(run)
 	}
+}
+
+// usualStopAfter returns the lower bound that protects a young attempt of a job that usually takes long. It returns 0,
+// which stands for the cluster's default, if the job is too short to need more.
+func (v *View) usualStopAfter(run *model.Run) model.Duration {
+	usual := v.Spec(run).ExpectedDuration
+	if stats := v.Stats(run.JobKey()); stats != nil {
+		usual = cmp.Or(stats.LastTook, usual)
+	}
+	if bound := min(usual+usual/2, maxUsualStopAfter); bound > minUsualStopAfter {
+		return bound
+	}
+	return 0
 }
 
 // NoteClockRestart records that the leader is about to take cluster time from wall clocks, because no server has kept

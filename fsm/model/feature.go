@@ -424,6 +424,8 @@ const (
 	// FeatureWholeLoads advances a last success only when all steps of its load have succeeded, lets a later success cover
 	// an earlier time, and keeps a run for an old time from getting an empty value.
 	FeatureWholeLoads Feature = 11
+	// FeatureUsualStopAfter derives the lower bound of the default stop_after from the job's usual duration.
+	FeatureUsualStopAfter Feature = 11
 	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
 	FeatureOutputSizes Feature = 11
 	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every

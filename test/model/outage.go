@@ -9,7 +9,8 @@ func (m *Model) limitGrows() bool { return m.MaxStopAfter != 0 }
 // upperBound returns the longest silence that any attempt outlasts.
 func (m *Model) upperBound() uint8 { return max(m.StopAfter, m.MaxStopAfter) }
 
-// lowerBound returns the silence that an attempt outlasts from its start.
+// lowerBound returns the silence that an attempt outlasts from its start. A pinned task stands for everything that raises
+// this bound when an attempt is armed and may change afterwards, which includes the usual duration of its job.
 func (m *Model) lowerBound(pinned uint8) uint8 {
 	if pinned == 1 {
 		return m.upperBound()

@@ -115,26 +115,60 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 	}
 }
 
+// TestYoungTasksOfLongJobsSurviveAnOutage checks P16 for nine tasks that took five minutes last time, and are 10 s old.
+func TestYoungTasksOfLongJobsSurviveAnOutage(t *testing.T) {
+	for _, workers := range []int{0, 2} {
+		synctest.Test(t, func(t *testing.T) {
+			const jobs, usual = 9, 5 * time.Minute
+			c := NewCluster(t, Options{Workers: workers, Work: func(proc.StartRequest) Outcome { return Outcome{After: usual} }})
+			for i := range jobs {
+				c.startEndless(plainJob(fmt.Sprint("job", i)))
+			}
+			c.Run(usual + 5*time.Second)
+			for i := range jobs {
+				c.startManual(fmt.Sprint("job", i), fmt.Sprint("again", i))
+			}
+			c.Run(10 * time.Second)
+			c.cutAllLinks()
+			c.Run(time.Minute)
+			c.Net.Heal()
+			c.Run(usual - time.Minute)
+			for i := range jobs {
+				if run := c.runOf(fmt.Sprint("again", i)); run.State != model.RunSucceeded {
+					t.Errorf("with %d workers, run %s is %s", workers, run.ID, run.State)
+				}
+			}
+			if got := len(c.Record.Starts()); got != 2*jobs {
+				t.Errorf("with %d workers, %d processes have started, want %d", workers, got, 2*jobs)
+			}
+		})
+	}
+}
+
 // TestTheWaitFollowsTheAge checks when a worker that is cut off kills a task, and when the leader replaces it.
 func TestTheWaitFollowsTheAge(t *testing.T) {
 	const grace = proc.DefaultGrace
 	cases := map[string]struct {
 		opts            Options
-		own             time.Duration
+		own, expected   time.Duration
 		age, stopsAfter time.Duration
 	}{
 		"young":            {age: 5 * time.Second, stopsAfter: 30 * time.Second},
+		"short job":        {expected: 20 * time.Second, age: 5 * time.Second, stopsAfter: 30 * time.Second},
+		"long job":         {expected: time.Hour, age: 5 * time.Second, stopsAfter: 2 * time.Minute},
 		"old":              {age: 90 * time.Second, stopsAfter: 90 * time.Second},
 		"very old":         {age: 11 * time.Minute, stopsAfter: 10 * time.Minute},
 		"own stop_after":   {own: 30 * time.Second, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 		"older supervisor": {opts: Options{OldSupervisors: true}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 	}
-	for name, tt := range sampled(t, cases, "young", "old") {
+	for name, tt := range sampled(t, cases, "young", "old", "short job", "long job") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				tt.opts.Workers, tt.opts.Work = 2, endlessWork
 				c := NewCluster(t, tt.opts)
-				first := c.startEndless(manualJob("long", func(task *model.Task) { task.StopAfter = model.Duration(tt.own) }))
+				spec := manualJob("long", func(task *model.Task) { task.StopAfter = model.Duration(tt.own) })
+				spec.ExpectedDuration = model.Duration(tt.expected)
+				first := c.startEndless(spec)
 				c.Run(tt.age)
 				c.isolate(c.node(first.Node))
 				cut := time.Now()

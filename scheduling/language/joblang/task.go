@@ -14,7 +14,7 @@ func taskContent() []*Entry {
 		onPage("lost-nodes.md",
 			attr("idempotent", Bool, `true`, "The task can safely run twice at once, so it starts on another node within seconds.").byDefault("false"),
 			attr("stop_after", Duration, `"5m"`, "How long the task continues without contact to the cluster.").
-				byDefault("the task's age, from 30 s to 10 minutes").elsewhere("stop_after_client_disconnect max_client_disconnect"),
+				byDefault("30 s to 10 minutes, by the task's age and the job's usual duration").elsewhere("stop_after_client_disconnect max_client_disconnect"),
 			attr("on_node_loss", String, `"fail"`, "What happens to the task when its node is lost.").byDefault(`"restart"`),
 		),
 		onPage("pipelines.md", attr("workspace", Bool, `false`, "With false, the task does not use the workspace of its job.")),
