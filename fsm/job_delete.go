@@ -45,7 +45,7 @@ func continueDelete(c *change, key model.JobKey, at model.Time) {
 		return // the end of its last run has removed it, and it may have been applied again
 	}
 	for run := range c.ActiveRuns(key) {
-		if run.Cancelling {
+		if run.Cancelling || c.isCleaningUp(run) {
 			continue
 		}
 		if c.yieldJob(backlogDelete, key) {
@@ -64,6 +64,11 @@ func continueDelete(c *change, key model.JobKey, at model.Time) {
 func (v *View) awaitsDeletion(run *model.Run) bool {
 	job := v.Job(run.JobKey())
 	return job != nil && job.Deleting && v.supports(model.FeatureBacklog)
+}
+
+// deletionStops reports whether a run may start nothing more because its job is being deleted.
+func (v *View) deletionStops(run *model.Run) bool {
+	return v.awaitsDeletion(run) && !v.isCleaningUp(run)
 }
 
 // DeletedJob returns what is left of a job that was deleted and not applied again, or nil.

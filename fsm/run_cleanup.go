@@ -20,10 +20,21 @@ const (
 
 // wantsCleanup reports whether a run that is being stopped may still enter the second phase.
 func (v *View) wantsCleanup(r *model.Run) bool {
-	if r.Cleanup != "" || r.StartedAt == 0 || v.Job(r.JobKey()).Deleting {
+	if r.Cleanup != "" || r.StartedAt == 0 || v.deletionEndsCleanup(r) {
 		return false
 	}
 	return slices.ContainsFunc(v.Spec(r).Tasks, func(t model.Task) bool { return t.RunIfStopped })
+}
+
+// deletionEndsCleanup reports whether the job of a run is being deleted under a log format in which that skips or stops
+// the cleanup.
+func (v *View) deletionEndsCleanup(r *model.Run) bool {
+	return !v.supports(model.FeatureCleanupOnDelete) && v.Job(r.JobKey()).Deleting
+}
+
+// isCleaningUp reports whether a run is in the second phase, and stays there even if its job is being deleted.
+func (v *View) isCleaningUp(r *model.Run) bool {
+	return r.Cleanup == model.CleanupRunning && !v.deletionEndsCleanup(r)
 }
 
 // skipCleanup turns the cleanup off in a copy of a retried run that is stopped before it was admitted. Nothing of the

@@ -98,28 +98,46 @@ func TestAStopDoesNotKillACleanupThatIsAlreadyRunning(t *testing.T) {
 	l.wantLive("more")
 }
 
-func TestForceAndDeleteStopTheCleanup(t *testing.T) {
-	for name, stop := range map[string]func(l *lab){
-		"force":  func(l *lab) { l.must(model.OpAbortRun, CancelRun{l.now, "r"}) },
-		"delete": func(l *lab) { l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")}) },
-	} {
-		for _, early := range []bool{true, false} {
-			l := cleanupLab(t)
-			l.timeOutR()
-			if early {
-				stop(l)
-			}
-			l.endTaskOfR("work", model.AttemptCancelled)
-			if !early {
-				stop(l)
-			}
-			if l.view().RunActive("r") {
-				t.Errorf("%s, before the cleanup %v: the run is still active", name, early)
-			}
-			if run := l.view().Run("r"); run != nil && run.Reason != ReasonTimedOut {
-				t.Errorf("%s, before the cleanup %v: the reason is %q", name, early, run.Reason)
-			}
+// stopDuringTimeout times run r out, and stops it again either before or after its cleanup has begun.
+func stopDuringTimeout(t *testing.T, early bool, stop func(l *lab)) *lab {
+	l := cleanupLab(t)
+	l.timeOutR()
+	if early {
+		stop(l)
+	}
+	l.endTaskOfR("work", model.AttemptCancelled)
+	if !early {
+		stop(l)
+	}
+	return l
+}
+
+func TestForceStopsTheCleanup(t *testing.T) {
+	for _, early := range []bool{true, false} {
+		l := stopDuringTimeout(t, early, func(l *lab) { l.must(model.OpAbortRun, CancelRun{l.now, "r"}) })
+		if run := l.view().Run("r"); !run.State.Ended() || run.Reason != ReasonTimedOut {
+			t.Errorf("before the cleanup %v: the run is %s because %q", early, run.State, run.Reason)
 		}
+	}
+}
+
+func TestDeleteRunsTheCleanup(t *testing.T) {
+	deleteJob := func(l *lab) { l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")}) }
+	running, forced := cleanupLab(t), stopDuringTimeout(t, true, deleteJob)
+	deleteJob(running)
+	running.endTaskOfR("work", model.AttemptCancelled)
+	for _, l := range []*lab{running, stopDuringTimeout(t, true, deleteJob), stopDuringTimeout(t, false, deleteJob)} {
+		l.wantLive("alarm", "clean")
+		for _, name := range []string{"alarm", "clean", "more"} {
+			l.endTaskOfR(name, model.AttemptSucceeded)
+		}
+		if l.view().Job(key("j")) != nil {
+			t.Error("the job is still there after its cleanup")
+		}
+	}
+	forced.must(model.OpAbortRun, CancelRun{forced.now, "r"})
+	if forced.view().Job(key("j")) != nil {
+		t.Error("the job is still there after its cleanup was stopped by force")
 	}
 }
 

@@ -527,7 +527,7 @@ func applyCancelRun(c *change, cmd *CancelRun) (any, error) {
 // cancelRun ends what has not started, asks armed attempts back, and leaves
 // running ones to be killed by their nodes, which watch Cancelling.
 func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
-	if run.Cancelling || run.Cleanup == model.CleanupRunning && !c.Job(run.JobKey()).Deleting {
+	if run.Cancelling || c.isCleaningUp(run) {
 		return
 	}
 	r := *run

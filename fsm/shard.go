@@ -105,7 +105,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 
 // holdsBack reports whether the state of a run keeps one of its shards from being armed.
 func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
-	return run.Cancelling || v.WaitsForResume(run) || len(run.WaitsFor) > 0 || v.awaitsDeletion(run) || v.WaitsBeforePlacement(run, s)
+	return run.Cancelling || v.WaitsForResume(run) || len(run.WaitsFor) > 0 || v.deletionStops(run) || v.WaitsBeforePlacement(run, s)
 }
 
 // WaitsBeforePlacement reports whether a pending shard must stay unarmed until earlier runs of its job have ended. Most

@@ -125,7 +125,7 @@ func decideWait(c *change, d *WaitDecision, at model.Time) error {
 	switch {
 	case d.Action == WaitCollect && w.HasChild():
 		return collectChild(c, run, s, at)
-	case run.Cancelling || c.awaitsDeletion(run): // the backlog has not reached this shard yet
+	case run.Cancelling || c.deletionStops(run): // the backlog has not reached this shard yet
 		return model.ErrStale
 	case w == nil:
 		abandonPoll(c, run, s, at)

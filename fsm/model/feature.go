@@ -426,6 +426,8 @@ const (
 	FeatureWholeLoads Feature = 11
 	// FeatureUsualStopAfter derives the lower bound of the default stop_after from the job's usual duration.
 	FeatureUsualStopAfter Feature = 11
+	// FeatureCleanupOnDelete runs the tasks with run_if_stopped of a run whose job is deleted.
+	FeatureCleanupOnDelete Feature = 11
 	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
 	FeatureOutputSizes Feature = 11
 	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every

@@ -8,4 +8,16 @@ var runtimeDefaultMutants = []mutant{
 		edits:   []edit{{"fsm/shard_stopafter.go", `cmp.Or(stats.LastTook, usual)`, `cmp.Or(usual)`}},
 		test:    "^TestYoungTasksOfLongJobsSurviveAnOutage$", in: "./test/sim",
 	},
+	{
+		name: "delete-skips-cleanup", breaks: "deleting a job skips its tasks with run_if_stopped.",
+		promise: "a task with run_if_stopped runs however its run is stopped, except by force.",
+		edits:   []edit{{"fsm/run_cleanup.go", `!v.supports(model.FeatureCleanupOnDelete) && `, ``}},
+		test:    "^TestDeleteRunsTheCleanup$", in: "./fsm",
+	},
+	{
+		name: "oom-kill-succeeds", breaks: "an attempt succeeds although one of its processes was killed at its memory limit.",
+		promise: "an OOM kill fails the attempt.",
+		edits:   []edit{{"scheduling/executor/proc/limits.go", `v.OOM && r.Outcome == model.AttemptSucceeded`, `false`}},
+		test:    "^TestAnOOMKillFailsAnAttemptThatExitsWithZero$", in: "./scheduling/executor/proc",
+	},
 }

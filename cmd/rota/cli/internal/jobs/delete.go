@@ -27,9 +27,10 @@ func deleteCommand(a *app.App) *cobra.Command {
 		Use:   "delete JOB",
 		Short: "Delete a job and cancel its runs",
 		Long: `Delete a job and cancel its runs. The command returns when it is certain that the job will start
-nothing more. When the last run has ended, rota moves the job's runs to the archive, where they
-can still be read, and removes its queue of backfill and heal requests. The job's versions are
-kept for as long as its history settings specify. To remove its runs too, use "rota erase".
+nothing more, except for the tasks with run_if_stopped of the cancelled runs. When the last run
+has ended, rota moves the job's runs to the archive, where they can still be read, and removes its
+queue of backfill and heal requests. The job's versions are kept for as long as its history
+settings specify. To remove its runs too, use "rota erase".
 
 Warnings list the runs and the pause that the deletion ends, and the jobs that refer to this job.`,
 		Example: `  rota delete backup
