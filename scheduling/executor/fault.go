@@ -73,12 +73,16 @@ func isShellFault(code int) bool {
 	return code == model.ExitNotFound || code == model.ExitNotExecutable
 }
 
-// exitCodeDecides reports whether a task without a memory limit gives the exit code its own meaning, as with
-// no_retry = [137]. Marking the result as an OOM kill would override that meaning.
+// exitCodeDecides reports whether the exit code of a task without a memory limit keeps its meaning after an OOM kill.
+// It does if it forbids a retry, or if it is the code that stands for the kill. No other code may hide the kill.
 func (e *Engine) exitCodeDecides(ref model.AttemptRef, result model.ExitResult) bool {
 	result.OOM = false
 	d := e.definitionOf(ref)
-	return d != nil && d.Task.Memory == 0 && d.Task.MeaningOf(&result) != model.CodeFails
+	if d == nil || d.Task.Memory != 0 {
+		return false
+	}
+	meaning := d.Task.MeaningOf(&result)
+	return meaning == model.CodeFailsForGood || meaning != model.CodeFails && result.ExitCode == proc.ExitKilled
 }
 
 // useOf returns what a process has used, or nil if that was not measured.

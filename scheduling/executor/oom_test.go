@@ -20,3 +20,14 @@ func TestOOMKeepsTheMeaningOfAnExitCode(t *testing.T) {
 		})
 	}
 }
+
+func TestNoOtherExitCodeHidesAnOOMKill(t *testing.T) {
+	result := &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1, OOM: true}}
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a", task: model.Task{ExitCodes: &model.ExitCodes{Success: []int{1}}}})
+		r.after(time.Second + step)
+		if !r.endReport(ref, result).OOM {
+			t.Error("the exit code 1 makes the attempt succeed")
+		}
+	})
+}

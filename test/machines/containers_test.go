@@ -41,12 +41,14 @@ func checkPodman(t *testing.T, s *site, g *guest.Guest, user string) {
 	if _, err := s.client.PutJobs(t.Context(), []model.JobSpec{
 		job("container", "sh", "-c", "test -e /run/.containerenv && echo $ROTA_JOB is inside"),
 		job("container-above-memory", "dd", "if=/dev/zero", "of=/dev/null", "bs=200M", "count=1"),
+		job("container-child-above-memory", "sh", "-c", "dd if=/dev/zero of=/dev/null bs=200M count=1; true"),
 		job("container-long", "sleep", "4242"),
 	}, false); err != nil {
 		t.Fatal(err)
 	}
 	s.succeeds(t, "container", "container is inside")
 	s.fails(t, "container-above-memory", "out of memory (limit 128 MiB)")
+	s.fails(t, "container-child-above-memory", "a process was killed: out of memory (limit 128 MiB)")
 	run := s.rota(t, "run", "--quiet", "container-long")
 	pid := waitFor(t, g, findLongJob)
 	wantText(t, "the container's cgroup", g.Run(t, "cat /proc/"+pid+"/cgroup"), "/rota.service/", "/limited/")

@@ -18,6 +18,7 @@ func TestProcesses(t *testing.T) {
 		t.Run("limits", func(t *testing.T) {
 			s.succeeds(t, "above-cpu", "10000 100000")
 			s.fails(t, "above-memory", "out of memory (limit 24 MiB)")
+			s.fails(t, "child-above-memory", "a process was killed: out of memory (limit 24 MiB)")
 			s.fails(t, "above-pids", "too many processes (limit 4)")
 		})
 		t.Run("other user", func(t *testing.T) { s.succeeds(t, "other-user", "I am alice at /home/alice") })

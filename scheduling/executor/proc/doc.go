@@ -68,7 +68,7 @@
 // The attempt's cgroup limits the CPU, memory and number of processes of the attempt as a whole, from before its
 // program begins to run. If the host cannot enforce a limit, the start fails; an attempt never runs without its limits.
 // When an attempt exceeds its memory limit, the kernel chooses which of its processes to kill. Result.OOM records that,
-// and it is reported as the error if the attempt then fails.
+// and the attempt fails whatever its exit code is.
 //
 // An attempt can run as another user. It then has that user's groups and none of this process's capabilities. HOME,
 // LOGNAME, SHELL and USER are set for that user, and override the values in the request unless KeepEnv names them. The

@@ -78,12 +78,11 @@ func (r *Result) textLacksGroup() bool {
 	return forkFailed && endsWith(unix.EOPNOTSUPP)
 }
 
-// addVerdict adds what limits have done to the result. An attempt that has succeeded may still have
-// needed what was killed, as where a shell goes by the end of a pipeline alone.
+// addVerdict adds what limits have done to the result. An OOM kill fails the attempt even if its program exits with 0,
+// because a script may not notice that a part of its work is missing.
 func (r *Result) addVerdict(v cgroup.Verdict, l cgroup.Limits) {
 	if v.OOM && r.Outcome == model.AttemptSucceeded {
-		r.addNote("a process was killed: " + whyOOM(v, l))
-		return
+		r.Outcome = model.AttemptFailed
 	}
 	if v.OOM {
 		r.OOM = true

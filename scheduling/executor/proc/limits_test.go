@@ -130,7 +130,7 @@ func testOutOfMemory(t *testing.T, h *harness) {
 	}{
 		{"the program", []string{"/usr/bin/tail", "/dev/zero"}, true, model.AttemptFailed, "killed: out of memory (limit 16 MiB)"},
 		{"a child of it", []string{"/bin/sh", "-c", "tail /dev/zero; exit 7"}, true, model.AttemptFailed, "a process was killed: out of memory (limit 16 MiB)"},
-		{"a child it does not need", []string{"/bin/sh", "-c", "tail /dev/zero; exit 0"}, false, model.AttemptSucceeded, "a process was killed: out of memory (limit 16 MiB)"},
+		{"a child that it ignores", []string{"/bin/sh", "-c", "tail /dev/zero; exit 0"}, true, model.AttemptFailed, "a process was killed: out of memory (limit 16 MiB)"},
 		{"another SIGKILL", []string{"/bin/sh", "-c", "kill -KILL $$"}, false, model.AttemptFailed, ""},
 		{"enough", []string{"/bin/true"}, false, model.AttemptSucceeded, ""},
 	}
@@ -141,6 +141,14 @@ func testOutOfMemory(t *testing.T, h *harness) {
 				t.Errorf("result %+v, want %+v", r, tt)
 			}
 		})
+	}
+}
+
+func TestAnOOMKillFailsAnAttemptThatExitsWithZero(t *testing.T) {
+	r := Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
+	r.addVerdict(cgroup.Verdict{OOM: true, AtLimit: true}, cgroup.Limits{Memory: 16 << 20})
+	if r.Outcome != model.AttemptFailed || !r.OOM {
+		t.Errorf("the result is %+v", r)
 	}
 }
 

@@ -15,8 +15,8 @@ const (
 	// oomWindow is how long after an OOM kill its attempt may end. Freeing much memory and stopping the attempt's other
 	// processes both take time.
 	oomWindow = 30 * time.Second
-	// exitKilled is the exit code with which a shell reports that its command got SIGKILL.
-	exitKilled = 128 + int(unix.SIGKILL)
+	// ExitKilled is the exit code with which a shell reports that its command got SIGKILL.
+	ExitKilled = 128 + int(unix.SIGKILL)
 )
 
 // oomKills matches OOM kills with attempts that have no limits. Those attempts share one memory cgroup, which keeps
@@ -42,7 +42,7 @@ func (k *oomKills) update(now int64) {
 
 // explain adds an OOM kill to a result, if one matches.
 func (k *oomKills) explain(r *Result, limits cgroup.Limits) {
-	killed := r.Outcome == model.AttemptFailed && (r.Signal == "SIGKILL" || r.ExitCode == exitKilled)
+	killed := r.Outcome == model.AttemptFailed && (r.Signal == "SIGKILL" || r.ExitCode == ExitKilled)
 	if !killed || r.OOM || limits.Memory != 0 {
 		return
 	}

@@ -28,6 +28,14 @@ job "above-memory" {
   }
 }
 
+job "child-above-memory" {
+  task "main" {
+    command = "sh"
+    args    = ["-c", "dd if=/dev/zero of=/dev/null bs=60M count=1; true"]
+    memory  = "24MiB"
+  }
+}
+
 job "above-pids" {
   task "main" {
     driver  = "shell"
