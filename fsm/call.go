@@ -233,6 +233,7 @@ func collectChild(c *change, run *model.Run, s *model.Shard, at model.Time) erro
 		stopChild(c, s, s.Why, at)
 	case child != nil && child.State == model.RunSucceeded:
 		takeResult(c, run, s, child)
+		inheritFilledWorkspace(c, c.Run(run.ID), child)
 		if child.Idle {
 			noteIdleCall(c, s)
 		}

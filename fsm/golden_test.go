@@ -264,7 +264,7 @@ var youngerFields = map[reflect.Type][]string{
 
 	reflect.TypeFor[model.BackfillParams](): {"Side"},
 
-	reflect.TypeFor[model.Workspace]():    {"Expired"},
+	reflect.TypeFor[model.Workspace]():    {"Expired", "Filled"},
 	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive", "ValueKeys"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},

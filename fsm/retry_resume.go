@@ -22,6 +22,7 @@ func countEnded(c *change, old, s *model.Shard, r *AttemptReport, at model.Time)
 	addNode(c, c.Run(s.RunID), s.Current.Node)
 	if s.InWorkspace {
 		useWorkspace(c, c.Run(s.RunID))
+		fillWorkspace(c, s)
 	}
 	wasOpened := c.Run(s.RunID).Opened
 	if !wasOpened {

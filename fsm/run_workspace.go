@@ -95,6 +95,31 @@ func useWorkspace(c *change, run *model.Run) *model.Run {
 	return &r
 }
 
+// fillWorkspace records that a shard has succeeded, if it has run in the workspace of its run.
+func fillWorkspace(c *change, s *model.Shard) {
+	if !s.InWorkspace || s.Opener || s.State != model.ShardSucceeded || !c.supports(model.FeatureFilledWorkspaces) {
+		return
+	}
+	if run := c.Run(s.RunID); run.Workspace.InUse() && !run.Workspace.Filled {
+		c.putRun(withFilledWorkspace(run, true))
+	}
+}
+
+// inheritFilledWorkspace records that a called run has left results in the workspace that it shares with its caller.
+func inheritFilledWorkspace(c *change, caller, child *model.Run) {
+	if hasSharedWorkspace(child) && child.Workspace.Filled && caller.Workspace.InUse() && caller.Workspace.ID == child.Workspace.ID {
+		c.putRun(withFilledWorkspace(caller, true))
+	}
+}
+
+// withFilledWorkspace returns a copy of a run in which the workspace has the given value of Filled.
+func withFilledWorkspace(run *model.Run, filled bool) *model.Run {
+	r := *run
+	r.Workspace = new(*run.Workspace)
+	r.Workspace.Filled = filled
+	return &r
+}
+
 // whyWorkspaceIsAway returns why a retry cannot use the files in a run's workspace now; "" if it can, or if there are none.
 func (v *View) whyWorkspaceIsAway(run *model.Run) string {
 	if !run.Workspace.InUse() {
@@ -153,6 +178,16 @@ func (p *retryPlan) usesWorkspace() bool {
 	return slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
 }
 
+// refillsWorkspace reports whether the retry was asked to start again at a point from which it needs no earlier files.
+func (v *View) refillsWorkspace(p *retryPlan) bool {
+	spec := p.now.Spec()
+	keepsFiles := func(step retryStep) bool {
+		made := v.Task(p.run.ID, step.task.Name)
+		return spec.UsesWorkspace(step.task) && step.action != model.RetryRepeats && made != nil && made.Done > 0
+	}
+	return len(p.from) > 0 && !slices.ContainsFunc(p.steps, keepsFiles)
+}
+
 // whyEmptyWorkspace returns why the run continues without the files of its earlier tasks; "" if it keeps them.
 func (p *retryPlan) whyEmptyWorkspace() string {
 	if _, had := p.old.Spec().WorkspaceUser(); !had && p.usesWorkspace() && !p.run.Workspace.InUse() && p.newWorkspace == "" {
@@ -165,6 +200,9 @@ func (p *retryPlan) whyEmptyWorkspace() string {
 // start again with an empty one.
 func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	if p.newWorkspace == "" {
+		if w := p.run.Workspace; w != nil && w.Filled && !w.Shared && v.refillsWorkspace(p) {
+			p.run.Workspace = withFilledWorkspace(p.run, false).Workspace
+		}
 		return nil
 	}
 	spec, needed := p.now.Spec(), p.usesWorkspace()

@@ -194,5 +194,6 @@ func finishShard(c *change, old *model.Shard, state model.ShardState, reason str
 	s := *old
 	s.State, s.Reason, s.Why, s.Deferred = state, reason, "", false
 	c.putShard(&s)
+	fillWorkspace(c, &s)
 	shardEnded(c, &s, at)
 }

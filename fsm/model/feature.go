@@ -428,6 +428,8 @@ const (
 	FeatureUsualStopAfter Feature = 11
 	// FeatureCleanupOnDelete runs the tasks with run_if_stopped of a run whose job is deleted.
 	FeatureCleanupOnDelete Feature = 11
+	// FeatureFilledWorkspaces records that work has succeeded in a workspace, so that its node notices if it is gone.
+	FeatureFilledWorkspaces Feature = 11
 	// FeatureOutputSizes records how much an attempt has printed, so that readers notice truncated files.
 	FeatureOutputSizes Feature = 11
 	// FeatureRestoredArchive lets a restore record that it has brought the archive of the backup's cluster, so that every

@@ -14,6 +14,8 @@ type Workspace struct {
 	Index uint64 `codec:"i" json:"-"`
 	// Used is set once an attempt has ended in the directory. Before that, the run may still move to another node.
 	Used bool `codec:"us,omitempty" json:"-"`
+	// Filled is set once a shard has succeeded in the directory. An empty directory must not take its place then.
+	Filled bool `codec:"f,omitempty" json:"-"`
 	// Shared is true if the directory belongs to the run that called this run.
 	Shared bool `codec:"s,omitempty" json:"shared,omitempty"`
 	// Expired is true if the directory was removed because of its age, although the run is still kept.

@@ -124,7 +124,8 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	sc.zone = zone
 	sc.evaluator = expr.NewEvaluator(d.Task, expr.Scope{
 		Run: sc.run, Zone: zone, Params: d.Params, Value: sc.value, Encoded: sc.useEncoded,
-		Mask: func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
+		LacksOutput: func(task string) bool { return sc.view.Output(sc.run.ID, task).Missing },
+		Mask:        func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
 	})
 	task, err := sc.evaluator.Expand()
 	sc.use(sc.evaluator.DerivedSecrets(sc.secrets)...)

@@ -38,7 +38,9 @@ type workDir struct {
 	// onNode is its path on the node, and inTask the path at which the task sees it.
 	onNode, inTask string
 	isWorkspace    bool
-	files          []model.File
+	// filled is set if earlier tasks have left results in the directory.
+	filled bool
+	files  []model.File
 }
 
 // workDirOf returns the directory of an attempt, or nil if it needs none. It does not touch the disk.
@@ -53,6 +55,7 @@ func (e *Engine) workDirOf(run *model.Run, s *model.Shard, d *nodestate.Definiti
 		return nil
 	}
 	w := &workDir{name: name, onNode: filepath.Join(e.workDirs.Path, name), isWorkspace: inContainer == workspaceInContainer, files: d.Files}
+	w.filled = w.isWorkspace && run.Workspace.Filled
 	if w.inTask = w.onNode; d.Task.Container != nil {
 		w.inTask = inContainer
 	}
@@ -105,6 +108,12 @@ func (e *Engine) claimFiles(own *attempt, w *workDir) error {
 func (e *Engine) provide(req *proc.StartRequest, w *workDir) error {
 	if req.PrivateTmp && proc.HiddenByPrivateTmp(w.onNode) {
 		return fmt.Errorf("private_tmp would hide %s: set the agent's workspace_dir to a directory outside /tmp and /var/tmp", w.onNode)
+	}
+	if w.filled {
+		if _, err := os.Lstat(w.onNode); errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("the workspace %s with the files of the earlier tasks is gone: "+
+				"start a new run, or retry with --from-task and name the first task that uses the workspace", w.onNode)
+		}
 	}
 	uid, gid, err := e.users.IDs(req.User)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -77,6 +78,40 @@ func TestTasksShareAWorkspaceUntilTheRunSucceeds(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAVanishedWorkspaceIsNotReplacedByAnEmptyOne(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.runHere(workspaceJob(), nil)
+		dir := r.request("a", 0).Dir
+		must(t, os.RemoveAll(dir))
+		r.finish("a", model.AttemptSucceeded)
+		if s := r.store.Read().Shard("run", "b", 0); s.State != model.ShardFailed || !strings.Contains(s.Reason, "--from-task") {
+			t.Fatalf("the second task is %s: %s", s.State, s.Reason)
+		}
+		for i, from := range []string{"b", "a"} {
+			retry := fsm.RetryRunWithOptions{RetryRun: fsm.RetryRun{At: r.clock.Now(), ID: "run", Number: i + 1}, From: []string{from}}
+			r.apply(model.OpRetryRunWithOptions, retry)
+			r.armPending()
+			r.after(time.Second)
+			if exists := modeOf(dir) != 0; exists != (from == "a") {
+				t.Errorf("after a retry from task %s, the workspace exists: %v", from, exists)
+			}
+		}
+	})
+}
+
+func TestTheOutputOfAFailedTaskIsNoEmptyText(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
+			{Name: "a", Command: "mktemp"},
+			{Name: "b", Command: "rm", Args: []string{"/tmp/${tasks.a.output}"}, DependsOn: []string{"a"}, RunIf: model.RunIfAllDone},
+		}}, nil)
+		r.finish("a", model.AttemptFailed)
+		if s := r.store.Read().Shard("run", "b", 0); s.State != model.ShardFailed || !strings.Contains(s.Reason, "has no output") {
+			t.Errorf("the second task is %s: %s", s.State, s.Reason)
+		}
+	})
 }
 
 func TestPlantedLinksAreNotFollowed(t *testing.T) {

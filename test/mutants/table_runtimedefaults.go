@@ -20,4 +20,16 @@ var runtimeDefaultMutants = []mutant{
 		edits:   []edit{{"scheduling/executor/proc/limits.go", `v.OOM && r.Outcome == model.AttemptSucceeded`, `false`}},
 		test:    "^TestAnOOMKillFailsAnAttemptThatExitsWithZero$", in: "./scheduling/executor/proc",
 	},
+	{
+		name: "missing-value-is-empty", breaks: "a reference to a label that the node lacks is empty text.",
+		promise: "a missing value fails the task, unless the expression handles it.",
+		edits:   []edit{{"scheduling/language/expr/segments.go", `read := e.required`, `read := e.plain`}},
+		test:    "^TestAMissingValueIsAnErrorUnlessItIsHandled$", in: "./scheduling/language/expr",
+	},
+	{
+		name: "vanished-workspace-is-empty", breaks: "a task gets an empty directory in place of a workspace that is gone.",
+		promise: "a task finds the files of the earlier tasks, or fails.",
+		edits:   []edit{{"scheduling/executor/workspace.go", `if w.filled {`, `if false {`}},
+		test:    "^TestAVanishedWorkspaceIsNotReplacedByAnEmptyOne$", in: "./scheduling/executor",
+	},
 }

@@ -34,6 +34,8 @@ func Compile(source string) (model.Expr, error) {
 type program struct {
 	model.Expr
 	root hclsyntax.Expression
+	// required are the references whose text may be in the result, and that are neither tested nor given a default.
+	required []string
 }
 
 // compile parses an expression. Without an evaluator, the result must not be evaluated.
@@ -47,7 +49,8 @@ func compile(source string, e *Evaluator) (*program, error) {
 	}
 	c := &compiler{evaluator: e}
 	root, copies := c.part(parsed, position{result: true, secrets: true})
-	return &program{model.Expr{Source: source, Reads: sorted(c.reads), Copies: sorted(copies), Format: c.format}, root}, c.err
+	required := slices.DeleteFunc(sorted(copies), func(name string) bool { return slices.Contains(c.optional, name) })
+	return &program{model.Expr{Source: source, Reads: sorted(c.reads), Copies: sorted(copies), Format: c.format}, root, required}, c.err
 }
 
 func sorted(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
@@ -115,6 +118,8 @@ type compiler struct {
 	nodes     int
 	reads     []string
 	err       error
+	// optional are the references that the expression tests, or gives a default.
+	optional []string
 	// joins counts the parts that build a string from several others.
 	joins int
 	// operands counts the operands that enclose the current part.
@@ -163,7 +168,9 @@ func (c *compiler) parts(nodes []hclsyntax.Expression, at position) (compiled []
 // operand compiles a part whose text cannot reach the result.
 func (c *compiler) operand(n hclsyntax.Expression, want cty.Type) *converted {
 	c.operands++
+	readBefore := len(c.reads)
 	compiled, _ := c.part(n, position{})
+	c.optional = append(c.optional, c.reads[readBefore:]...)
 	c.operands--
 	return &converted{Expression: compiled, want: want}
 }
@@ -313,6 +320,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 			}
 		}
 		n.Args[i] = &converted{Expression: compiled, want: ParameterType(n.Name, f, i)}
+		if n.Name == "coalesce" && i < len(n.Args)-1 {
+			c.optional = append(c.optional, more...)
+		}
 		if isKey := n.Name == "lookup" && i == 1; i < builtins[n.Name].copies && !isKey {
 			copies = append(copies, more...)
 		}

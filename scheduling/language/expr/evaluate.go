@@ -64,6 +64,8 @@ type Scope struct {
 	Params []model.Param
 	// Value returns the text of any reference that is not a value of the whole run.
 	Value func(name string) (string, error)
+	// LacksOutput, if set, reports whether a task has ended without a success, so that its output has no value.
+	LacksOutput func(task string) bool
 	// Mask hides the secrets in a text that an error shows.
 	Mask func(text string) string
 	// Encoded, if set, is called for each value that was changed to fit into a URL, so that it can be masked in that form.
@@ -100,6 +102,8 @@ type result struct {
 	pieces    []model.Piece
 	inputs    map[string]string
 	spellings spellings
+	// required are the references that must have a value.
+	required []string
 	// numbers are the numbers that were copied into the result.
 	numbers []cty.Value
 }
@@ -303,7 +307,7 @@ func (e *Evaluator) evaluate(name string) (r *result, err error) {
 	if err != nil {
 		return nil, e.errorIn(name, err.Error())
 	}
-	e.current.root = p.root
+	e.current.root, e.current.required = p.root, p.required
 	var diags hcl.Diagnostics
 	if e.current.value, diags = p.root.Value(e.ctx); diags.HasErrors() {
 		return nil, e.errorIn(name, errorOf(diags).Error())
@@ -334,6 +338,9 @@ func (e *Evaluator) valueOf(name string) (cty.Value, error) {
 	}
 	text, err := e.plain(name)
 	if err != nil {
+		return cty.NilVal, err
+	}
+	if err := e.checkPresent(name, text); err != nil {
 		return cty.NilVal, err
 	}
 	e.current.inputs[name] = text

@@ -29,7 +29,7 @@ func joined(segments []segment) string {
 // result of a conditional.
 func (e *Evaluator) segments(name string, secret func(name string) (string, error)) (segments []segment, _ error) {
 	if e.task.Expr(name) == nil {
-		read := e.plain
+		read := e.required
 		if _, isSecret := model.SecretReference(name); isSecret {
 			read = secret
 		}
