@@ -17,7 +17,9 @@ type appliedDefault struct {
 	spellOut func(*JobSpec)
 }
 
-var appliedDefaults = []appliedDefault{}
+var appliedDefaults = []appliedDefault{
+	pathDelayDefault,
+}
 
 // WithDefaults returns the job as it is stored when it is applied. The defaults of its file and of its namespace take
 // precedence, and must have been filled in already.

@@ -20,6 +20,28 @@ const (
 	MaxWatchedJobs = 10_000
 )
 
+const (
+	// DefaultPathDelay is the delay that a path trigger gets when its job is applied.
+	DefaultPathDelay = Duration(10e9)
+	// StoredPathDelay is the delay of a path trigger that was stored without one.
+	StoredPathDelay = Duration(1e9)
+)
+
+// pathDelayDefault gives a slow sender time to continue before its files count as complete.
+var pathDelayDefault = appliedDefault{
+	fill:     func(s *JobSpec) { s.setPathDelays(DefaultPathDelay) },
+	spellOut: func(s *JobSpec) { s.setPathDelays(StoredPathDelay) },
+}
+
+// setPathDelays gives a delay to the path triggers that have none.
+func (s *JobSpec) setPathDelays(delay Duration) {
+	for i := range s.Triggers {
+		if t := &s.Triggers[i]; t.Kind == TriggerPath && t.Delay == 0 {
+			t.Delay = delay
+		}
+	}
+}
+
 // Trigger is an event that starts a run of a job.
 type Trigger struct {
 	// Kind is the kind of event: boot (a node has booted), path (a file has changed), call (an HTTP request) or repeat (the
@@ -28,8 +50,8 @@ type Trigger struct {
 	// Path is the file, the directory, or the pattern of names in a directory to watch. It is required for the kind
 	// path.
 	Path string `codec:"p,omitempty" json:"path,omitempty"`
-	// Delay is the time from the event to the start of the run. For boot and path it is at most 24h. For repeat it is
-	// required, and is from 1s to 366 days.
+	// Delay is the time from the event to the start of the run. For boot and path it is at most 24h, and for path it
+	// defaults to 10s. For repeat it is required, and is from 1s to 366 days.
 	Delay Duration `codec:"d,omitempty" json:"delay,omitempty"`
 	// Params lists the parameters that a call may set.
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`

@@ -54,6 +54,7 @@ func TestRecipes(t *testing.T) {
 		{"rolling restart", (*recipeBench).rollingRestart},
 		{"month-end", (*recipeBench).monthEnd},
 		{"incremental load", (*recipeBench).incrementalLoad},
+		{"inbox", (*recipeBench).inbox},
 		{"webhook", (*recipeBench).webhook},
 		{"backup", (*recipeBench).backup}, // last, because its receiver would report the failures of the other recipes
 	} {
@@ -133,6 +134,23 @@ func (b *recipeBench) incrementalLoad() {
 	b.wantOutput(load("2026-03-02T03:00:00Z"), "load", "--since 2026-03-02T01:00:00Z --until 2026-03-02T03:00:00Z")
 }
 
+func (b *recipeBench) inbox() {
+	b.shell("mkdir -p inbox/done")
+	b.apply("load-inbox")
+	want := "a b.csv\nc.csv\n"
+	// The node ignores the files that are there when it first looks, so the first run is started by hand.
+	b.shell(`touch "inbox/a b.csv" inbox/c.csv inbox/.d.csv`)
+	awaitSuccess(b.t, b.c, b.start("load-inbox"))
+	if got := b.shell("ls -A inbox/done"); got != want {
+		b.t.Errorf("the loaded files are %q, want %q", got, want)
+	}
+	b.shell("mv inbox/.d.csv inbox/d.csv")
+	cluster.Eventually(b.t, settleWithin, "the run for the new file", func() error {
+		_, err := os.Stat(b.path("inbox/done/d.csv"))
+		return err
+	})
+}
+
 func (b *recipeBench) webhook() {
 	b.apply("deploy")
 	b.shell(b.block("rota token create"))
@@ -153,7 +171,8 @@ func (b *recipeBench) block(text string) string {
 	b.t.Helper()
 	user := strconv.Quote(strconv.Itoa(os.Getuid()))
 	return strings.NewReplacer(
-		`"db1"`, `"n2"`, `"postgres"`, user, `"root"`, user, "/var/backups/shop", b.dir,
+		`"db1"`, `"n2"`, `"sftp1"`, `"n2"`, "/srv/inbox", b.path("inbox"),
+		`"postgres"`, user, `"root"`, user, "/var/backups/shop", b.dir,
 		"192.0.2.11:7700", b.c.HTTPAddrs()[0],
 	).Replace(example(b.t, "recipes.md", text))
 }

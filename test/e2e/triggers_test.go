@@ -20,7 +20,10 @@ defaults {
 }
 
 job "ingest" {
-  trigger "path" { path = "%[1]s/in/*.csv" }
+  trigger "path" {
+    path  = "%[1]s/in/*.csv"
+    delay = "1s"
+  }
   constraint {
     attribute = "name"
     value     = "%[2]s"

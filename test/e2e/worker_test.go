@@ -60,7 +60,10 @@ job "inbox" {
     attribute = "name"
     value     = "w1"
   }
-  trigger "path" { path = "%[1]s/inbox/*" }
+  trigger "path" {
+    path  = "%[1]s/inbox/*"
+    delay = "1s"
+  }
   task "main" {
     driver  = "shell"
     command = "touch %[1]s/triggered-$ROTA_NODE"

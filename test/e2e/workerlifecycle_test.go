@@ -99,7 +99,10 @@ func TestBootTriggerOnAWorker(t *testing.T) {
 	dir := t.TempDir()
 	apply(t, c, fmt.Sprintf(`job "at-boot" {
   trigger "boot" {}
-  trigger "path" { path = "%[1]s/inbox/*" }
+  trigger "path" {
+    path  = "%[1]s/inbox/*"
+    delay = "1s"
+  }
   task "main" {
     driver  = "shell"
     command = "echo $ROTA_NODE >> %[1]s/runs"

@@ -32,4 +32,10 @@ var runtimeDefaultMutants = []mutant{
 		edits:   []edit{{"scheduling/executor/workspace.go", `if w.filled {`, `if false {`}},
 		test:    "^TestAVanishedWorkspaceIsNotReplacedByAnEmptyOne$", in: "./scheduling/executor",
 	},
+	{
+		name: "open-upload-starts-run", breaks: "a path trigger starts a run during a pause in an upload.",
+		promise: "a run waits while a changed file is open for writing.",
+		edits:   []edit{{"scheduling/executor/trigger/path.go", `waits || err != nil`, `waits && err != nil`}},
+		test:    "^TestAChangeWaitsWhileItsFileIsOpenForWriting$", in: "./scheduling/executor/trigger",
+	},
 }

@@ -27,27 +27,35 @@ type stamp struct{ size, modified, changed int64 }
 // asOwner calls a function with the file permissions of the user on whose behalf a path is watched.
 type asOwner func(func()) error
 
-// listWithin calls list as the path's owner, and returns when ctx ends. A call into a file system that hangs cannot be
-// interrupted, so its goroutine stays behind until the call returns.
-func listWithin(ctx context.Context, watched string, as asOwner) (map[string]stamp, error) {
+// within calls f, and returns early when ctx ends. A call into a file system that hangs cannot be interrupted, so its
+// goroutine stays behind until the call returns.
+func within[T any](ctx context.Context, f func() (T, error)) (T, error) {
 	type answer struct {
-		files map[string]stamp
+		value T
 		err   error
 	}
 	done := make(chan answer, 1)
 	go func() {
-		var a answer
-		if err := as(func() { a.files, a.err = list(watched) }); err != nil {
-			a.err = err
-		}
-		done <- a
+		value, err := f()
+		done <- answer{value, err}
 	}()
 	select {
 	case a := <-done:
-		return a.files, a.err
+		return a.value, a.err
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		var none T
+		return none, ctx.Err()
 	}
+}
+
+// listWithin calls list as the path's owner, and returns when ctx ends.
+func listWithin(ctx context.Context, watched string, as asOwner) (map[string]stamp, error) {
+	return within(ctx, func() (files map[string]stamp, err error) {
+		if refused := as(func() { files, err = list(watched) }); refused != nil {
+			err = refused
+		}
+		return files, err
+	})
 }
 
 // list returns the files that a path stands for: one file, those of a folder, or those that a pattern matches. A

@@ -15,17 +15,21 @@ import (
 )
 
 const (
-	// defaultQuiet is for how long nothing must have changed before a change is reported.
-	defaultQuiet = time.Second
+	// longestWrite bounds the wait for changed files that are open for writing, because a program may never close its file.
+	longestWrite = time.Hour
 	// A file that is complete waits for the others to be quiet for so many times the delay, and at least for leastHold.
 	holdFactor = 10
 	leastHold  = time.Minute
 )
 
-// pathSource reports files that are new or changed, once they are quiet. Files that go away are no event.
+// pathSource reports files that are new or changed, once they are quiet and closed. Files that go away are no event.
 type pathSource struct {
-	list  func(context.Context) (map[string]stamp, error)
-	quiet time.Duration
+	list func(context.Context) (map[string]stamp, error)
+	// beingWritten reports whether one of the files is open for writing.
+	beingWritten func(ctx context.Context, names []string) (bool, error)
+	quiet        time.Duration
+	// writingSince is when a report was first put off for such a file, or zero.
+	writingSince time.Time
 	// files is what the last look found, nil before the first; changed is when a look last found a difference.
 	files   map[string]file
 	digest  string
@@ -42,7 +46,13 @@ type file struct {
 }
 
 func newPathSource(path string, delay time.Duration, as asOwner) *pathSource {
-	return &pathSource{list: func(ctx context.Context) (map[string]stamp, error) { return listWithin(ctx, path, as) }, quiet: cmp.Or(delay, defaultQuiet)}
+	return &pathSource{
+		list: func(ctx context.Context) (map[string]stamp, error) { return listWithin(ctx, path, as) },
+		beingWritten: func(ctx context.Context, names []string) (bool, error) {
+			return within(ctx, func() (bool, error) { return anyOpenForWriting(names), nil })
+		},
+		quiet: cmp.Or(delay, time.Duration(model.StoredPathDelay)),
+	}
 }
 
 func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, error) {
@@ -52,22 +62,37 @@ func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, 
 	}
 	now := time.Now()
 	if p.sent != "" && logged == p.sent && p.sentAt.After(p.loggedAt) {
-		p.loggedAt = p.sentAt
+		p.loggedAt, p.writingSince = p.sentAt, time.Time{}
 	}
 	if p.files == nil && isDigestWithoutTarget(logged, stamps) {
 		p.loggedAt = now // an older version has reported this state, without the target of its link
 	}
 	p.take(stamps, now)
 	if logged == p.digest {
-		p.loggedAt = now
+		p.loggedAt, p.writingSince = now, time.Time{}
 		return nil, false, nil
 	}
-	s, oldest := p.news(now)
+	s, changed, oldest := p.news(now)
 	if now.Sub(p.changed) < p.quiet && now.Sub(oldest) < max(holdFactor*p.quiet, leastHold) {
 		return nil, false, nil
 	}
+	if waits, err := p.waitsForWriter(ctx, changed, now); waits || err != nil {
+		return nil, false, err
+	}
 	p.sent, p.sentAt = s.seen, now
 	return s, false, nil
+}
+
+// waitsForWriter reports whether a report must be put off because one of the changed files is still being written.
+func (p *pathSource) waitsForWriter(ctx context.Context, changed []string, now time.Time) (bool, error) {
+	if !p.writingSince.IsZero() && now.Sub(p.writingSince) >= longestWrite {
+		return false, nil
+	}
+	waits, err := p.beingWritten(ctx, changed)
+	if waits && p.writingSince.IsZero() {
+		p.writingSince = now
+	}
+	return waits, err
 }
 
 // take notes what a look has found.
@@ -108,13 +133,14 @@ func isDigestWithoutTarget(digest string, stamps map[string]stamp) bool {
 	return false
 }
 
-// news describes the files that the log does not know of, and returns since when the first of them is as it is.
-func (p *pathSource) news(now time.Time) (s *sighting, oldest time.Time) {
+// news describes the files that the log does not know of, and returns their names and the time of the oldest change.
+func (p *pathSource) news(now time.Time) (s *sighting, changed []string, oldest time.Time) {
 	s, oldest = &sighting{seen: p.digest}, now
-	for _, f := range p.files {
+	for name, f := range p.files {
 		if !f.since.After(p.loggedAt) {
 			continue
 		}
+		changed = append(changed, name)
 		if f.since.Before(oldest) {
 			oldest = f.since
 		}
@@ -122,5 +148,5 @@ func (p *pathSource) news(now time.Time) (s *sighting, oldest time.Time) {
 			s.event, s.at = true, at
 		}
 	}
-	return s, oldest
+	return s, changed, oldest
 }

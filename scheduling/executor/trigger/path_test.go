@@ -19,6 +19,8 @@ type scene struct {
 	source *pathSource
 	files  map[string]stamp
 	logged string
+	// open is the name of a file that is open for writing.
+	open string
 	// lost: reports do not arrive. events counts those that have, and would start a run.
 	lost   bool
 	events int
@@ -36,6 +38,7 @@ func inScene(t *testing.T, delay time.Duration, play func(*scene)) {
 func (s *scene) restart(delay time.Duration) {
 	s.source = newPathSource("", delay, nil)
 	s.source.list = func(context.Context) (map[string]stamp, error) { return maps.Clone(s.files), nil }
+	s.source.beingWritten = func(_ context.Context, names []string) (bool, error) { return slices.Contains(names, s.open), nil }
 }
 
 func (s *scene) write(name string) {
@@ -72,6 +75,50 @@ func TestAChangeIsReportedOnceItIsQuiet(t *testing.T) {
 		s.pass(time.Minute)
 		s.want(1, "its end")
 	})
+}
+
+func TestAChangeWaitsWhileItsFileIsOpenForWriting(t *testing.T) {
+	inScene(t, 0, func(s *scene) {
+		s.open = "upload"
+		s.write("upload")
+		s.pass(10 * time.Minute)
+		s.want(0, "a pause in an upload")
+		s.open = ""
+		s.pass(time.Second)
+		s.want(1, "its end")
+		s.open = "log"
+		for range 11 {
+			s.write("log")
+			s.pass(5 * time.Minute)
+		}
+		s.want(1, "55 minutes of a file that is never closed")
+		s.pass(6 * time.Minute)
+		s.want(2, "an hour of it")
+		s.write("other")
+		s.pass(3 * time.Second)
+		s.want(3, "a change beside the open file")
+	})
+}
+
+func TestAnyOpenForWriting(t *testing.T) {
+	dir := t.TempDir()
+	writer, err := os.Create(dir + "/upload")
+	if err != nil {
+		t.Fatal(err)
+	}
+	reader, err := os.Open(dir + "/upload")
+	if err := errors.Join(err, os.Mkdir(dir+"/other", 0o700), os.WriteFile(dir+"/other/upload", nil, 0o600), os.Symlink("upload", dir+"/link")); err != nil {
+		t.Fatal(err)
+	}
+	defer reader.Close()
+	for name, want := range map[string]bool{"upload": true, "link": true, "other/upload": false, "gone": false} {
+		if got := anyOpenForWriting([]string{filepath.Join(dir, name)}); got != want {
+			t.Errorf("%s is open for writing: %v", name, got)
+		}
+	}
+	if err := writer.Close(); err != nil || anyOpenForWriting([]string{dir + "/upload"}) {
+		t.Errorf("a file that is only being read counts as open for writing (%v)", err)
+	}
 }
 
 func TestFilesThatGoAreNoEvent(t *testing.T) {

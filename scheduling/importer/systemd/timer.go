@@ -180,6 +180,6 @@ func (r *reader) paths() {
 		if !strings.HasSuffix(s.key, "Changed") && !strings.HasSuffix(s.key, "Modified") {
 			s.note(r.job, draft.Partial, "%s started the service for as long as the path existed, whereas the trigger fires only when the path changes: make each run process all files", s.key)
 		}
-		r.job.Triggers, r.job.Overlap = append(r.job.Triggers, draft.Trigger{Kind: "path", Path: pattern}), model.OverlapQueue
+		r.job.Triggers, r.job.Overlap = append(r.job.Triggers, draft.Trigger{Kind: "path", Path: pattern, Delay: time.Second}), model.OverlapQueue
 	}
 }
