@@ -24,7 +24,8 @@ type Container struct {
 	// Network is the network of the container: "none", "host" or the name of a podman network. Defaults to podman's
 	// default network.
 	Network string `codec:"n,omitempty" json:"network,omitempty"`
-	// Pull determines when the image is pulled: missing (the default), always or never.
+	// Pull determines when the image is pulled: missing, always or never. By default, it is pulled if it is missing. An
+	// image with the tag latest, or without a tag, is also pulled if its registry has a newer one.
 	Pull string `codec:"p,omitempty" json:"pull,omitempty"`
 }
 

@@ -3,6 +3,8 @@ package executor
 import (
 	"maps"
 	"os"
+	"path"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -17,7 +19,7 @@ var podmanSettings = []string{"CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF", "CON
 func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 	c := task.Container
 	req.Container = &podman.Container{
-		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull, PullEnv: e.cfg.PullEnv,
+		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: pullPolicy(c), PullEnv: e.cfg.PullEnv,
 		Entrypoint: task.Command, Args: task.Args, Env: req.Env, Dir: task.Dir,
 	}
 	env := maps.Clone(e.inherited)
@@ -27,4 +29,15 @@ func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 		}
 	}
 	req.Argv, req.Env, req.Dir = []string{proc.Podman}, environ(env), ""
+}
+
+// pullPolicy returns podman's policy for a container. By default, an image whose name stands for its newest version is
+// pulled if the registry has another one. With that policy, podman uses the node's copy if the registry is unreachable.
+func pullPolicy(c *model.Container) string {
+	_, version, hasVersion := strings.Cut(path.Base(c.Image), ":") // a tag or a digest
+	builtOnNode := strings.HasPrefix(c.Image, "localhost/")
+	if c.Pull == "" && (!hasVersion || version == "latest") && !builtOnNode {
+		return "newer"
+	}
+	return c.Pull
 }

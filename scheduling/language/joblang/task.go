@@ -84,7 +84,7 @@ func driverAttributes() []*Entry {
 		),
 		onPage("drivers.md",
 			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required(),
-			attr("pull", String, `"always"`, "When the image is pulled.").byDefault(`"missing"`).elsewhere("image_pull_policy force_pull"),
+			attr("pull", String, `"always"`, "When the image is pulled.").byDefault(`if it is missing, or if "latest" has changed`).elsewhere("image_pull_policy force_pull"),
 			attr("container_user", String, `"postgres"`, "The user in the container.").byDefault("the image's"),
 			attr("network", String, `"host"`, `"none", "host", or the name of a podman network.`).elsewhere("network_mode"),
 			attr("volumes", List, `["/srv/backup:/backup"]`, "The directories and volumes to mount in the container.").elsewhere("volume mount mounts volume_mount volume_mounts"),
