@@ -38,4 +38,10 @@ var runtimeDefaultMutants = []mutant{
 		edits:   []edit{{"scheduling/executor/trigger/path.go", `waits || err != nil`, `waits && err != nil`}},
 		test:    "^TestAChangeWaitsWhileItsFileIsOpenForWriting$", in: "./scheduling/executor/trigger",
 	},
+	{
+		name: "crontab-guard-fails", breaks: "an imported crontab line fails whenever its leading test is false.",
+		promise: "a false guard skips the task.",
+		edits:   []edit{{"scheduling/importer/crontab/guard.go", `if tests < 1 {`, `if tests < 9 {`}},
+		test:    "^TestAFalseGuardSkips$", in: "./scheduling/importer/crontab",
+	},
 }

@@ -52,6 +52,7 @@ func CommandOf(task *model.Task) string {
 	if n := len(task.Args); n > 0 {
 		text = task.Args[n-1]
 	}
+	text = strings.Replace(text, guardExit, "", 1)
 	return strings.ReplaceAll(strings.TrimPrefix(text, draft.WaitPrefix), "$${", "${")
 }
 
@@ -76,6 +77,11 @@ func newTask(job *draft.Job, command, stdin, user string, vars map[string]string
 	}
 	if readsShell().MatchString(command) {
 		overrides = append(overrides, "SHELL="+shell)
+	}
+	command, guarded := withGuardExit(shell, command)
+	if guarded {
+		task.SkipCodes = []int{skipCode}
+		job.Notef(draft.Remark, "the task is skipped if the test at the start of its command is false")
 	}
 	command = job.AwaitBackground(shell, command)
 	argv := []string{shell, "-c", command}

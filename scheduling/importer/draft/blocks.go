@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
 )
 
@@ -98,6 +99,9 @@ func (w *writer) task(t *Task) {
 	w.List("depends_on", t.DependsOn)
 	w.Text("run_if", t.RunIf)
 	w.Text("driver", t.Driver)
+	if t.Driver == model.DriverShell { // the other schedulers set none of the options of rota's default shell
+		w.Text("shell", "/bin/sh")
+	}
 	w.Text("app", t.App)
 	w.Text("handler", t.Handler)
 	w.Text("params", t.Params)
@@ -137,8 +141,11 @@ func (w *writer) taskBlocks(t *Task) {
 			w.Duration("max_backoff", t.MaxBackoff)
 		})
 	}
-	if len(t.NoRetry) > 0 {
-		w.Block("exit_codes", func() { hclwriter.WriteList(&w.Writer, "no_retry", t.NoRetry, strconv.Itoa) })
+	if len(t.NoRetry) > 0 || len(t.SkipCodes) > 0 {
+		w.Block("exit_codes", func() {
+			hclwriter.WriteList(&w.Writer, "skip", t.SkipCodes, strconv.Itoa)
+			hclwriter.WriteList(&w.Writer, "no_retry", t.NoRetry, strconv.Itoa)
+		})
 	}
 	if t.Shards > 1 || t.PerNode {
 		w.Block("shards", func() {

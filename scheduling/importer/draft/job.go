@@ -130,6 +130,8 @@ type Task struct {
 	NoWorkspace bool
 	// NoRetry lists the exit codes that fail the task without another attempt.
 	NoRetry []int
+	// SkipCodes lists the exit codes that skip the task.
+	SkipCodes []int
 }
 
 // Mail is an event of a job that goes to some addresses, which commas or spaces separate.
