@@ -19,6 +19,10 @@ type appliedDefault struct {
 
 var appliedDefaults = []appliedDefault{
 	pathDelayDefault,
+	absentNodesDefault,
+	callOverlapDefault,
+	localDaysDefault,
+	requiredChoices,
 }
 
 // WithDefaults returns the job as it is stored when it is applied. The defaults of its file and of its namespace take

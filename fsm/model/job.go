@@ -147,7 +147,7 @@ type JobSpec struct {
 	RegionPolicy string `codec:"rp,omitempty" json:"region_policy,omitempty"`
 	// RunOverlap is the policy for a run that begins while another run of the job is active. A schedule can have its own
 	// policy. By default, scheduled runs use forbid, and other runs use the strictest policy of the schedules, or allow
-	// if there are no schedules. With a repeat trigger, they use forbid.
+	// if there are no schedules. With a repeat trigger, they use forbid, and with a call trigger, queue.
 	RunOverlap string `codec:"ov,omitempty" json:"overlap,omitempty"`
 	// Receivers changes which of the job's events the receivers of its namespace get.
 	Receivers []Subscription `codec:"rv,omitempty" json:"receivers,omitempty"`
@@ -215,8 +215,8 @@ const (
 type Schedule struct {
 	// Cron is a cron expression.
 	Cron string `codec:"c,omitempty" json:"cron,omitempty"`
-	// Every is the interval between scheduled times, from 1s to 366 days. It is counted from the field from, or from
-	// 1970-01-01 UTC.
+	// Every is the interval between scheduled times, from 1s to 366 days. It is counted from the field from. Without
+	// that, whole days begin at midnight in the time zone, and other intervals are counted from 1970-01-01 UTC.
 	Every Duration `codec:"e,omitempty" json:"every,omitempty"`
 	// At lists individual scheduled times, at most 1,000.
 	At []Time `codec:"a,omitempty" json:"at,omitempty"`
@@ -246,14 +246,15 @@ type Schedule struct {
 	// StartDeadline is the time after which a run that has not started is skipped as missed. By default there is no
 	// deadline.
 	StartDeadline Duration `codec:"sd,omitempty" json:"start_deadline,omitempty"`
-	// From is the first time of every, as a local time in the schedule's time zone, such as 2026-12-21T09:00.
+	// From is the first time of every, as a local time in the schedule's time zone, such as 2026-12-21T09:00. The value
+	// 1970-01-01T00:00Z counts elapsed time from that instant instead.
 	From string `codec:"f,omitempty" json:"from,omitempty"`
 	// DayMatch determines whether a day must match either (the default) or both of the two day fields of cron.
 	DayMatch string `codec:"dm,omitempty" json:"day_match,omitempty"`
 	// OnlyOn restricts the schedule to the days of a calendar in the job's namespace, as NAME.workdays or NAME.holidays.
 	OnlyOn string `codec:"oo,omitempty" json:"only_on,omitempty"`
 	// Otherwise determines how times on the days that only_on excludes are handled: skip (the default), or move to the
-	// next or previous allowed day.
+	// next or previous allowed day. It is required for one day of each month on working days.
 	Otherwise string `codec:"ot,omitempty" json:"otherwise,omitempty"`
 	// Calendar is a copy of the calendar that only_on names. The cluster adds it when the job is applied, and keeps it
 	// up to date.
@@ -357,10 +358,15 @@ type Task struct {
 	// Handler is the code inside an application that the xxl-job driver runs.
 	Handler *Handler `codec:"hd,omitempty" json:"handler,omitempty"`
 	// RunIf is the condition on the results of the tasks in depends_on: all_success (the default), all_done, any_failed,
-	// none_failed or success_or_skipped.
+	// none_failed or success_or_skipped. A task without when must set it if it depends on a task that has dependencies, and
+	// that when or an exit code may skip.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`
 	// RunIfStopped lets the task run even if its run has been cancelled, replaced or timed out.
 	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`
+	// NoRunIfStopped is run_if_stopped = false. A task with the run_if all_done must set one of the two.
+	//
+	// It is not stored; see [JobSpec.Explicit].
+	NoRunIfStopped bool `codec:"-" json:"no_run_if_stopped,omitempty"`
 	// Shards divides the task into parts that run in parallel. By default the task has one shard.
 	Shards *Shards `codec:"s,omitempty" json:"shards,omitempty"`
 	// Placing applies in addition to that of the job.
@@ -497,9 +503,11 @@ func (s *Schedule) Describe() string {
 		if s.DayMatch == "both" {
 			text += " (both days)"
 		}
-	case s.From != "" && s.Every%day == 0:
+	case s.Every != 0 && s.From == firstMidnight(s.Every):
+		text = "every " + strconv.Itoa(int(s.Every/day)) + "d at midnight"
+	case s.WallClockFrom() != "" && s.Every%day == 0:
 		text = "every " + strconv.Itoa(int(s.Every/day)) + "d from " + s.From
-	case s.From != "":
+	case s.WallClockFrom() != "":
 		text = "every " + s.Every.String() + " from " + s.From
 	case s.Every != 0:
 		text = "every " + s.Every.String()

@@ -33,7 +33,8 @@ type Shards struct {
 	ItemsFormat string `codec:"if,omitempty" json:"items_format,omitempty"`
 	// Names lists a name for each shard. Without count, it also determines the number of shards.
 	Names []string `codec:"na,omitempty" json:"names,omitempty"`
-	// AbsentNodes determines how per_node treats unavailable nodes: skip (the default), fail or wait.
+	// AbsentNodes determines how per_node treats unavailable nodes: skip, fail or wait. Defaults to fail, or to skip if the
+	// task divides a range or a list.
 	AbsentNodes string `codec:"an,omitempty" json:"absent_nodes,omitempty"`
 	// MaxFailures is the number of shards that may fail before the task stops starting further shards. By default all
 	// shards start. The task fails if any shard has failed, whatever this value is.

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// The rules in this file are errors in HCL. Releases have accepted JSON that breaks them, so they are only warnings
-// there, and Apply does not check them. Each function returns the problem, or "" if there is none.
+// The rules in this file hold when an object is applied, in HCL and in JSON. Stored objects may break them, so Apply does
+// not check them. Each function returns the problem, or "" if there is none.
 
 // TextProblem checks any string of a job file.
 func TextProblem(s string) string {
@@ -66,7 +66,7 @@ func (s Subscription) Problem() string {
 	return ""
 }
 
-// StrictWarnings returns warnings for the first few values that HCL would refuse. object points to a job or to
+// StrictWarnings describes the first few values that break these rules. object points to a job or to
 // another declaration of a job file, and title names it.
 func StrictWarnings(title string, object any) (warnings []string) {
 	const limit = 5

@@ -105,7 +105,7 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 	return answer, ofOlderLeader(err)
 }
 
-// DeclarationWarnings returns the values that only JSON accepts, in all objects except jobs.
+// DeclarationWarnings describes values that JSON can express but a cluster refuses, in all objects except jobs.
 func (p *PutJobs) DeclarationWarnings() (warnings []string) {
 	for i := range p.Receivers {
 		warnings = append(warnings, model.StrictWarnings("receiver "+p.Receivers[i].Key().String(), &p.Receivers[i])...)

@@ -182,7 +182,7 @@ func TestGolden(t *testing.T) {
 		{name: "delete json", args: "delete nightly -o json"},
 		{name: "run", args: "run nightly"},
 		{name: "run quiet", args: "run nightly -q"},
-		{name: "validate warns", args: "validate -", stdin: "job \"a\" {\n  schedule {\n    cron = \"* */15 * * * *\"\n  }\n  task \"dump\" {\n    command = \"pg_dump --all\"\n  }\n}\n"},
+		{name: "validate warns", args: "validate -", stdin: "job \"a\" {\n  schedule {\n    cron = \"0 0 9 ? * 6\"\n  }\n  task \"dump\" {\n    command = \"/opt/dump-%H\"\n  }\n}\n"},
 		{name: "apply stdin", args: "apply -", stdin: goodFile},
 		{name: "apply dry run", args: "apply --dry-run -", stdin: goodFile},
 		{name: "apply bad", args: "apply -", stdin: "job \"a\" {\n  tusk \"b\" {}\n}\n"},

@@ -44,7 +44,7 @@ var structureAdvice = []advice{
 	{"task", "stage", "There are no stages. " + inOrder},
 	{"task", "step steps", "A task has one command. " + useScript + " Or write a task for each step. " + inOrder},
 	{"job task", "downstream downstream_tasks dependent_jobs", "Declare the order in the later one: depends_on = [\"NAME\"] in a task, or after = [\"NAME\"] in a job."},
-	{"task", "lifecycle", inOrder + ` A task that must run even after a failure also needs run_if = "all_done".`},
+	{"task", "lifecycle", inOrder + ` A task that must run even after a failure also needs run_if = "all_done" and run_if_stopped.`},
 	{"job", "parallel", "Remove it, and put its tasks directly in the job. " + inOrder},
 	{"job", "type", "Remove it: every job is a batch job. To run a task on every node, as sysbatch does, write shards { per_node = true } in it."},
 	{"job", "parameters parameterized input inputs params workflow_dispatch", "Write one param block for each parameter. Its attributes include type (string, number or bool), " +
@@ -55,12 +55,12 @@ var structureAdvice = []advice{
 	{"task shards", "fail_fast", "By default, all shards run even if some fail. To start no further shard after a failure, write max_failures = 0 and max_parallel in the shards block."},
 	{"task", "unless skip_if except", `Use "when" with the opposite condition: the task runs only if it holds. For example: when = params.mode != "quick"`},
 	{"job task", "on_failure on_failure_callback on_error post", `To run a task when others have failed, give it depends_on = ["NAME"] and run_if = "any_failed", ` +
-		`or run_if = "all_done" to run it in any case. A command with arguments needs driver = "shell". To alert a person, declare a receiver beside the job, ` +
+		`or run_if = "all_done", run_if_stopped = true and a timeout to run it in any case. A command with arguments needs driver = "shell". To alert a person, declare a receiver beside the job, ` +
 		`such as receiver "slack" "ops" { url = secret("slack-url") }; it gets the failures of all jobs.`},
 	{"job task", "email mailto mail_to email_on_failure owner_email", `Alerts go to a receiver, which you declare beside the job and which gets the failures of all jobs; ` +
 		`"rota explain receiver" has an example.`},
 	{"task", "continue_on_error allow_failure ignore_errors", `List the exit codes to accept, as in exit_codes { success = [1] }. ` +
-		`Or give the later tasks run_if = "all_done"; the run then still fails.`},
+		`Or give the later tasks run_if = "all_done" and run_if_stopped = false; the run then still fails.`},
 	{"task", "outputs output", `The last line that a task prints is its output. A later task reads it with env = { NAME = tasks.TASK.output }.`},
 	{"job task", "artifacts cache", "To pass files to later tasks of a run, write workspace = true in the job. They then share their working directory."},
 	{"task", "input manual approval", `To wait for a person, add a task with driver = "approval" and a timeout, on which the later tasks depend.`},
@@ -71,7 +71,8 @@ var commandAdvice = []advice{
 	{"task", "run script bash_command sh bash inline", useScript},
 	{"task", "python python_callable", `Write driver = "shell" and the script in command, as a heredoc whose first line is #!/usr/bin/env python3. Pass values to it in env.`},
 	{"job task", "before_script exec_start_pre pre", `Put these commands at the start of the script in command, after set -e, and use driver = "shell".`},
-	{"job task", "after_script exec_start_post exec_stop_post", `Put these commands into another task with depends_on = ["NAME"]. Add run_if = "all_done" if it must also run after a failure.`},
+	{"job task", "after_script exec_start_post exec_stop_post", `Put these commands into another task with depends_on = ["NAME"]. ` +
+		`Add run_if = "all_done", run_if_stopped = true and a timeout if it must also run after a failure.`},
 	{"job task", "environment_file env_file env_from", `Write the values in env. Or use driver = "shell", and begin the script with: set -ae; . /PATH/OF/FILE`},
 	{"task", "uses", `rota has no actions. Run a program with command, a container with driver = "podman", or another job with driver = "job".`},
 	{"job task", "secret secrets vault credentials", `Store the value with "rota secret put NAME", and pass it to a task with env = { TOKEN = secret("NAME") }.`},

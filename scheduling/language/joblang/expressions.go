@@ -42,6 +42,7 @@ var functions = sync.OnceValue(func() []*Entry {
 		function(`jsonencode({ text = "done" })`, "Returns a value as JSON."),
 		function(`keys({ a = 1 })`, "Returns the sorted keys of a map."),
 		function(`length(["a", "b"])`, "Returns the number of elements of a list or a map."),
+		function(`literal("*.log")`, "Passes a string to a program although it looks like the syntax of a shell."),
 		function(`lookup({ a = 1 }, "b", 0)`, "Returns the value of a key in a map, or a default."),
 		function(`lower("A")`, "Converts a string to lower case."),
 		function(`max(1, 2)`, "Returns the greatest number."),

@@ -29,7 +29,7 @@ func jobAttributes() []*Entry {
 		attr("expected_duration", Duration, `"30m"`, "A run that takes longer causes an alert.").elsewhere("sla"),
 		attr("late_after", Duration, `"5m"`, "A run that has not started after this time causes an alert.").byDefault(`"1m"`),
 		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
-			byDefault(`"forbid" with a schedule or a repeat trigger, and otherwise "allow"`).elsewhere(overlapNames),
+			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, and otherwise "allow"`).elsewhere(overlapNames),
 		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
 		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
 			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
@@ -60,11 +60,11 @@ func scheduleBlock() *Entry {
 			elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),
 		attr("every", Duration, `"15m"`, "The period between runs.").elsewhere("interval rate period on_unit_active_sec"),
-		attr("from", String, `"2026-12-21T09:00"`, "The first time of a period."),
+		attr("from", String, `"2026-12-21T09:00"`, "The first time of a period.").byDefault("midnight in the time zone, for whole days"),
 		attr("at", OneOrList, `"2026-12-24T18:00:00Z"`, "A single time, or a list of times.").elsewhere("once"),
 		attr("timezone", String, `"Europe/Berlin"`, "The IANA name of the schedule's zone.").byDefault("the job's, or UTC").elsewhere("time_zone tz cron_tz"),
 		attr("only_on", String, `"office.workdays"`, "The job runs only on the workdays or the holidays of a calendar.").elsewhere("calendar"),
-		attr("otherwise", String, `"next"`, "What happens to a time on a day that only_on excludes.").byDefault(`"skip"`),
+		attr("otherwise", String, `"next"`, "What happens to a time on a day that only_on excludes. Required for one day of each month.").byDefault(`"skip"`),
 		attr("overlap", String, `"forbid"`, "What happens when a run is due while another run of the job is active.").byDefault(`the job's, or "forbid"`).elsewhere(overlapNames),
 		attr("params", Map, `{ mode = "full" }`, "Values of the job's parameters for the runs of this schedule."),
 		attr("misfire", String, `"last"`, "Which of the times that the cluster missed in an outage are run.").byDefault(`"last"`).elsewhere("catchup catch_up persistent"),

@@ -47,10 +47,10 @@ func flowAttributes() []*Entry {
 	return []*Entry{
 		attr("depends_on", List, `["build"]`, "The tasks that must end first. Tasks that do not depend on each other run at the same time.").names("task").
 			elsewhere("needs after upstream dependencies depends requires upstream_tasks wants"),
-		attr("run_if", String, `"all_done"`, "The results that the tasks in depends_on must have.").byDefault(`"all_success"`).elsewhere("trigger_rule always"),
+		attr("run_if", String, `"all_done"`, "The results that the tasks in depends_on must have. Required after an optional step.").byDefault(`"all_success"`).elsewhere("trigger_rule always"),
 		attr("when", Bool, `params.mode == "full"`, "The task is skipped unless this condition holds. For the results of other tasks, use run_if.").
 			elsewhere("if condition only_if only rules enabled"),
-		attr("run_if_stopped", Bool, `true`, "The task also runs after a timeout or a cancellation of its run.").byDefault("false").elsewhere("finally cleanup"),
+		attr("run_if_stopped", Bool, `true`, "The task also runs after a timeout or a cancellation of its run. Required with all_done.").byDefault("false").elsewhere("finally cleanup"),
 		attr("timeout", Duration, `"30m"`, "An attempt that takes longer is stopped.").
 			elsewhere("timeout_minutes timeout_seconds execution_timeout timeout_start_sec runtime_max_sec active_deadline_seconds max_runtime"),
 		attr("idle_timeout", Duration, `"10m"`, "How long the task may print nothing before it counts as hung.").elsewhere("no_output_timeout"),
@@ -141,7 +141,7 @@ func shardsBlock() *Entry {
 	return block("shards", `items = ["a", "b"]`, "shards.md", "Runs the task several times in parallel: for each item, on each node, or for parts of a range.",
 		attr("count", Number, `8`, "The number of shards.").elsewhere("replicas completions instances"),
 		attr("per_node", Bool, `true`, "If true, there is one shard on each node.").byDefault("false").elsewhere("all_nodes broadcast"),
-		attr("absent_nodes", String, `"fail"`, "What happens to the shard of a node that is unreachable or faulty.").byDefault(`"skip"`),
+		attr("absent_nodes", String, `"wait"`, "What happens to the shard of a node that is unreachable or faulty.").byDefault(`"fail", or "skip" with a range or a list`),
 		attr("range", List, `[0, 10000]`, "Numbers to divide among the shards. The second number is not included."),
 		attr("items", List, `["a", "b"]`, "A list to divide among the shards. A shard reads its element as shard.item.").elsewhere("for_each values with_items loop list"),
 		attr("items_from", String, `"list"`, "An earlier task whose whole output is the list.").names("task"),

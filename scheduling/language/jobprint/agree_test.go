@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
 // variants returns unusual values for a field, including its zero value.
@@ -101,14 +100,16 @@ func TestHCLAndJSONAgree(t *testing.T) {
 	}
 }
 
-func TestOnlyJSONAcceptsARetryWithoutAttempts(t *testing.T) {
-	f, err := decode("a.json", `{"jobs": [{"name": "r", "tasks": [{"name": "t", "command": "false", "retry": {"backoff": "1s"}}]}]}`)
+func TestOnlyJSONReproducesAStoredRetryWithoutAttempts(t *testing.T) {
+	const text = `{"jobs": [{"name": "r", "tasks": [{"name": "t", "command": "false", "retry": {"backoff": "1s"}}]}]}`
+	if _, err := decode("a.json", text); err == nil || !strings.Contains(err.Error(), "a retry block must set") {
+		t.Errorf("a new job: %v", err)
+	}
+	f, err := decode("a.json", strings.Replace(text, `"backoff"`, `"attempts": 2, "backoff"`, 1))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := lint.Texts(lint.Warnings(&f.Jobs[0])); len(got) != 1 || !strings.HasPrefix(got[0], "job r: tasks[0].retry: a retry block must set") {
-		t.Errorf("warnings: %q", got)
-	}
+	f.Jobs[0].Tasks[0].Retry.Attempts = 0
 	if Reproduces(f.HCL(), f) || !Reproduces(f.JSON(), f) {
 		t.Error("only JSON should reproduce the job")
 	}

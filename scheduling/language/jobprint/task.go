@@ -14,6 +14,9 @@ func (p *printer) task(t *model.Task) {
 	p.List("depends_on", t.DependsOn)
 	p.Text("run_if", t.RunIf)
 	p.Flag("run_if_stopped", t.RunIfStopped)
+	if t.NoRunIfStopped && !t.RunIfStopped {
+		p.Set("run_if_stopped", "false")
+	}
 	if name, single := model.OnlyReference(t.When); single {
 		p.Set("when", referenceSource(t, name))
 	} else if t.When == "false" {

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // syntax splits a string of a spec into plain text and the expressions that it refers to.
@@ -37,6 +38,9 @@ func references(t *model.Task) syntax {
 
 func referenceSource(t *model.Task, name string) string {
 	if e := t.Expr(name); e != nil {
+		if len(e.Reads) == 0 && strings.HasPrefix(e.Source, `"`) && strings.HasSuffix(e.Source, `"`) {
+			return jobspec.LiteralFunction + "(" + e.Source + ")"
+		}
 		return e.Source
 	}
 	return expr.ReferenceSource(name)

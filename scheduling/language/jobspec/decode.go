@@ -265,7 +265,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	if !defaults.Empty() {
 		defaults.Fill(&j.spec)
 	}
-	j.validate(d.refusalsOf)
+	j.validate(d)
 	if d.report.diags.HasErrors() {
 		j.reportEarlyWarnings()
 	}
@@ -274,7 +274,6 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 		return
 	}
 	d.content.Jobs = append(d.content.Jobs, j.spec)
-	d.content.Findings = append(d.content.Findings, j.findings...)
 	source := sourceOf(file.src, block)
 	source.Text = j.withTemplates(source.Text)
 	if source.Text != "" && defaults.text != "" {

@@ -76,7 +76,7 @@ func TestRunTimeExpressionsInArguments(t *testing.T) {
 		`[params.n > 5 ? "big" : null]`:                                  {},
 		`[for n in local.names : "${n}-${upper(local.check.digest)}"]`:   {"a-AB12", "b-AB12"},
 		`[dateadd(run.time, -1, var.unit)]`:                              {"2026-02-28T01:00:00+09:00"},
-		`["$${HOME} %%{ ${trimspace(params.text)}$"]`:                    {"${HOME} %{ " + text + "$"},
+		`["$${home} %%{ ${trimspace(params.text)}$"]`:                    {"${home} %{ " + text + "$"},
 		`[jsonencode({ text = params.text, n = params.n })]`:             {`{"n":2,"text":"a \"${b}\" %{c} \\"}`},
 		`["%{if params.n == 2}two%{else}other%{endif}", "007", 3.10]`:    {"two", "007", "3.10"},
 		`[lookup({ ab12 = "known" }, local.check.digest, "unknown")]`:    {"known"},

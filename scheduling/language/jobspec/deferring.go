@@ -126,6 +126,9 @@ func (e *env) postponeCall(n *hclsyntax.FunctionCallExpr) func([]cty.Value) (cty
 			}
 			args = append(args[:last:last], args[last].AsValueSlice()...)
 		}
+		if n.Name == LiteralFunction {
+			return e.deferLiteral(args, n.Range()), true
+		}
 		needed := expr.OnlyAtRunTime(n.Name)
 		for i, arg := range args {
 			moved := rearranges(n.Name, i) && (!e.marks.isMarked(arg) || n.Name == "lookup" && i == 2)
@@ -143,6 +146,15 @@ func (e *env) postponeCall(n *hclsyntax.FunctionCallExpr) func([]cty.Value) (cty
 		w.write(")")
 		return w.finish(false), true
 	}
+}
+
+func (e *env) deferLiteral(args []cty.Value, at hcl.Range) cty.Value {
+	if len(args) != 1 || args[0].Type() != cty.String || args[0].IsNull() || e.marks.isMarked(args[0]) {
+		stop(at, invalidExpression, `literal takes one string without references, as in literal("*.log").`)
+	}
+	w := e.newSource(at)
+	w.value(args[0])
+	return w.finish(false)
 }
 
 // postponeIndex defers the selection of an element.

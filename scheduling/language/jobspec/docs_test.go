@@ -48,9 +48,9 @@ func pages(t *testing.T) []string {
 
 func expectNoFindings(t *testing.T, name string, content *Content) {
 	t.Helper()
-	findings := content.Findings
+	var findings []lint.Finding
 	for i := range content.Jobs {
-		findings = append(findings, lint.Check(&content.Jobs[i])...)
+		findings = append(findings, lint.Check(content.Jobs[i].WithDefaults())...)
 	}
 	if len(findings) > 0 {
 		t.Errorf("%s has the warnings %q", name, findings)

@@ -34,7 +34,7 @@ func (f *taskBlock) decodeDriver(task *model.Task) {
 func (f *taskBlock) decodeAttribute(a *model.DriverAttribute, task *model.Task) {
 	switch field := a.Field(task).(type) {
 	case *map[string]string:
-		*field = f.table(a.Name)
+		*field = f.mergedTable(a.Name)
 	case *[]string:
 		if a.Takes.Has(model.TakesSingleValue) {
 			*field = f.textOrTexts(a.Name)

@@ -30,8 +30,6 @@ type fields struct {
 	blocks hcl.Blocks
 	// template is the content of the template that a task uses, or nil. Its header spans the whole template.
 	template *fields
-	// strayScripts are unknown attributes that hold scripts, such as before_script.
-	strayScripts []*hclsyntax.Attribute
 	// isElsewhere is true for content that was written in another block, and is only checked.
 	isElsewhere bool
 	// failed names the attributes that were reported; "" is the block itself.

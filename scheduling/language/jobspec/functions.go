@@ -8,9 +8,13 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
+// LiteralFunction marks a string that is meant exactly as it is written, although it looks like a mistake. The string is
+// stored as a constant expression, whose value no check reads.
+const LiteralFunction = "literal"
+
 // functionNames returns the sorted names of everything that an expression may call.
 func functionNames() []string {
-	return slices.Sorted(slices.Values(append(expr.FunctionNames(), expr.SecretFunction, fileFunction)))
+	return slices.Sorted(slices.Values(append(expr.FunctionNames(), expr.SecretFunction, fileFunction, LiteralFunction)))
 }
 
 // guardedFunctions returns the functions that are evaluated when a file is read. They know how its numbers were written.

@@ -93,8 +93,8 @@ func (f *fields) reportFurtherErrors(source hcl.Expression) {
 // maxEarlyWarnings bounds the warnings that accompany the errors of one call.
 const maxEarlyWarnings = 20
 
-// reportEarlyWarnings reports the warnings about the commands of a job in a call that has errors. Otherwise they would
-// appear only after the errors are fixed.
+// reportEarlyWarnings reports the probable mistakes in the commands that could not be read. Otherwise they would appear
+// only after the errors are fixed.
 func (j *jobBlock) reportEarlyWarnings() {
 	orderIsKnown := !slices.ContainsFunc(j.tasks, func(f *taskBlock) bool { return f.failed["depends_on"] })
 	isWanted := j.report.sawUnknownName && j.report.earlyWarnings < maxEarlyWarnings
@@ -105,27 +105,17 @@ func (j *jobBlock) reportEarlyWarnings() {
 		if j.report.earlyWarnings >= maxEarlyWarnings || len(j.report.diags) >= maxDiagnostics/2 {
 			return
 		}
-		if f.lists {
+		task := j.spec.Tasks[i]
+		if f.lists || task.Command != "" || !f.has("command") { // a command without errors has been checked
 			continue
 		}
-		task := j.spec.Tasks[i]
-		if task.Command == "" && f.has("command") {
-			guessCommand(&task, f.attrs["command"].Expr)
-		}
+		guessCommand(&task, f.attrs["command"].Expr)
 		if f.failed["driver"] && len(task.Args) == 0 { // A command line may well be right for the intended driver.
 			task.Driver = model.DriverShell
 		}
-		for _, finding := range lint.CheckCommand(&j.spec, &task) {
-			f.reportEarlyWarning(f.at(finding.Attribute), "In this task, "+finding.Text)
-		}
-		for _, attr := range f.strayScripts {
-			stray := model.Task{Driver: model.DriverShell, Shell: "/bin/bash", Env: task.Env, Shards: task.Shards}
-			if attr.Name == "python" {
-				stray.Shell = attr.Name
-			}
-			guessCommand(&stray, attr.Expr)
-			for _, finding := range lint.CheckCommand(&j.spec, &stray) {
-				f.reportEarlyWarning(attr.Expr.Range(), "In this task, "+finding.Text)
+		for _, finding := range lint.CommandRefusals(&task) {
+			if !f.failed[finding.Attribute] || finding.Attribute == "command" {
+				f.reportEarlyWarning(f.at(finding.Attribute), "In this task, "+finding.Text)
 			}
 		}
 	}

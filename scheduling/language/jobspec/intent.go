@@ -3,7 +3,6 @@ package jobspec
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -66,8 +65,6 @@ func (f *fields) correctAttribute(corrected *hclsyntax.Body, attr *hclsyntax.Att
 	switch {
 	case isObject && f.lang.IsWrapper(attr.Name):
 		f.correctInto(corrected, bodyOfObject(object))
-	case meant == nil && (strings.HasSuffix(attr.Name, "_script") || strings.HasPrefix(attr.Name, "exec_") || attr.Name == "python"):
-		f.strayScripts = append(f.strayScripts, attr)
 	case meant == nil:
 	case meant.IsBlock():
 		f.fail(meant.Name)

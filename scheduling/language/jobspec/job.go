@@ -6,7 +6,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
@@ -24,7 +23,6 @@ type jobBlock struct {
 	placing   placingBlocks
 	// templates are the templates from outside the job that its tasks use.
 	templates []*taskTemplate
-	findings  []lint.Finding
 	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
 	noOutputCopy bool
 	taskEnv      map[string]string

@@ -200,8 +200,14 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	if bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec)) {
 		return true, true
 	}
-	inheritedBy(got, spec).Fill(got)
-	return bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec)), false
+	inherited := inheritedBy(got, spec)
+	for _, overlap := range []string{inherited.Overlap, ""} { // the policy may also be rota's own default
+		inherited.Overlap = overlap
+		filled := *got
+		inherited.Fill(&filled)
+		plausible = plausible || bytes.Equal(model.Marshal(filled.WithDefaults()), model.Marshal(spec))
+	}
+	return plausible, false
 }
 
 // usesDeclarations reports whether a body refers to variables, files, or local values other than the job's own.

@@ -92,7 +92,7 @@ func TestSourcesOfTheExamplesAreKept(t *testing.T) {
 		content, _ := Decode([]Source{file}, Options{})
 		for i, source := range content.Sources {
 			var stored model.JobVersion
-			stored.SetSpec(&content.Jobs[i])
+			stored.SetSpec(content.Jobs[i].WithDefaults())
 			if plausible, _ := CheckSource(MaskSource(source.Text, stored.Spec()), stored.Spec()); !plausible && !bytes.Contains(file.Bytes, []byte(`dynamic "job"`)) {
 				t.Errorf("%s: the block of %s is refused", file.Name, content.Jobs[i].Name)
 			}

@@ -50,6 +50,7 @@ func (d *decoder) readJSON(src Source) {
 	if len(file.Jobs)+len(file.Pools)+len(file.Receivers)+len(file.Calendars)+len(file.Defaults)+len(file.Apps) == 0 {
 		d.report.errorf(fileStart(src), "No jobs", "There is no job in this file, so there is nothing to apply.%s", jsonForm)
 	}
+	KeepWrittenFalse(src.Bytes, file.Jobs)
 	places := placesOf(src)
 	for i := range file.Pools {
 		at := places.of("pools", i)
@@ -81,6 +82,31 @@ func (d *decoder) readJSON(src Source) {
 	}
 }
 
+// KeepWrittenFalse sets NoRunIfStopped in the tasks that have "run_if_stopped": false, which decoding cannot tell from an
+// omission. jobs were decoded from the field jobs of the JSON object in text.
+func KeepWrittenFalse(text []byte, jobs []model.JobSpec) {
+	if !bytes.Contains(text, []byte(`"run_if_stopped"`)) {
+		return
+	}
+	var written struct {
+		Jobs []struct {
+			Tasks []struct {
+				RunIfStopped *bool `json:"run_if_stopped"`
+			} `json:"tasks"`
+		} `json:"jobs"`
+	}
+	if text, err := input.Text(text); err != nil || json.Unmarshal(text, &written) != nil {
+		return
+	}
+	for i := range min(len(jobs), len(written.Jobs)) {
+		for n, task := range written.Jobs[i].Tasks[:min(len(jobs[i].Tasks), len(written.Jobs[i].Tasks))] {
+			if t := &jobs[i].Tasks[n]; task.RunIfStopped != nil && !t.RunIfStopped && t.RunIf == model.RunIfAllDone {
+				t.NoRunIfStopped = true
+			}
+		}
+	}
+}
+
 // reportInput reports an error of package input at its place.
 func (d *decoder) reportInput(src Source, summary string, err error) {
 	bad, ok := errors.AsType[*input.Error](err)
@@ -104,7 +130,8 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	spec.Namespace = cmp.Or(spec.Namespace, d.namespace)
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
-	broken := slices.Concat(spec.WithoutMasks().Validate(), CheckJob(spec), d.refusalsOf(spec))
+	filled := spec.WithDefaults()
+	broken := slices.Concat(filled.WithoutMasks().Validate(), CheckJob(filled), d.unlessStored(filled, Refusals(filled)))
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}
@@ -112,7 +139,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 		if len(broken) > 0 {
 			break
 		}
-		if _, err := cronspec.Compile(spec.Key(), &spec.Schedules[i]); err != nil {
+		if _, err := cronspec.Compile(spec.Key(), &filled.Schedules[i]); err != nil {
 			d.report.errorf(at, "Invalid schedule", "Job %s: %s.", spec.Key(), err)
 		}
 	}

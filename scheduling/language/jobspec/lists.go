@@ -101,44 +101,51 @@ func (f *fields) textOrTexts(name string) []string {
 
 // table reads a map of strings; numbers and bools are written out as strings.
 func (f *fields) table(name string) map[string]string {
+	table, _ := f.tableWithNulls(name)
+	return table
+}
+
+// tableWithNulls also returns the keys whose values are null, which only a task with a template may have.
+func (f *fields) tableWithNulls(name string) (table map[string]string, nulls []string) {
 	v, ok := f.value(name)
 	if !ok {
-		return nil
+		return nil, nil
 	}
 	if isExpression(v) {
 		f.errorf(name, wrongType, "The keys of %s must be known when the job is applied. Move the expression into the values, as in { KEY = params.test ? \"a\" : \"b\" }.", name)
-		return nil
+		return nil, nil
 	}
 	if !v.Type().IsObjectType() && !v.Type().IsMapType() {
 		f.errorf(name, wrongType, `%s must be a map of strings, such as { key = "value" }, but this is %s.`, name, typeName(v))
-		return nil
+		return nil, nil
 	}
 	// HCL lets the last of equal keys win, in silence.
 	if object, ok := f.attrs[name].Expr.(*hclsyntax.ObjectConsExpr); ok && len(object.Items) != v.LengthInt() {
 		f.errorf(name, invalidValue, "A key of %s appears twice. Give each key once.", name)
-		return nil
+		return nil, nil
 	}
 	if v.LengthInt() == 0 || !f.hasTimeFor(name) {
-		return nil
+		return nil, nil
 	}
 	defer f.env.meter.stopwatch()()
-	table := make(map[string]string, v.LengthInt())
+	table = make(map[string]string, v.LengthInt())
 	for it := v.ElementIterator(); it.Next(); {
 		key, element := it.Element()
-		if element.IsNull() && f.template != nil && name != "env" { // The task drops a key of its template on purpose.
+		if element.IsNull() && f.template != nil {
+			nulls = append(nulls, key.AsString())
 			continue
 		}
 		s, problem := f.env.written.elementText(element, true)
 		if problem != "" {
 			f.errorAt(name, f.item(name, key.AsString()), wrongType, "Each value of %s must be a string: %s.", name, problem)
-			return nil
+			return nil, nil
 		}
 		table[key.AsString()] = s
 	}
 	if len(table) == 0 {
-		return nil
+		return nil, nulls
 	}
-	return table
+	return table, nulls
 }
 
 // item returns where a value of a map stands.

@@ -6,7 +6,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
 // Content holds the objects that job files declare.
@@ -21,8 +20,6 @@ type Content struct {
 	Defaults []model.NamespaceDefaults
 	// Sources holds the file name and the original block of each job; see MaskSource. A job in JSON has no block.
 	Sources []model.JobSource
-	// Findings holds the probable mistakes that only the files show, and that lint.Check therefore cannot find.
-	Findings []lint.Finding
 	// uses are where tasks name pools that stand in none of the files.
 	uses []poolUse
 }

@@ -197,7 +197,7 @@ func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 		return p.secretCall(n)
 	case n.Name == fileFunction:
 		return p.fileCall(n)
-	case expr.OnlyAtRunTime(n.Name):
+	case expr.OnlyAtRunTime(n.Name), n.Name == LiteralFunction:
 		if p.mayDefer = true; p.refs == nil || p.refs.onlySecrets {
 			stop(n.NameRange, referenceNotAllowed, "%s", onlyAtRunTime("The result of "+n.Name, whereReferencesStand))
 		}

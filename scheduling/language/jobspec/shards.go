@@ -73,6 +73,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list := f.list
 	list.Name, list.DependsOn, list.RunIf = task.Name+listSuffix, task.DependsOn, task.RunIf
 	list.RunIfStopped, list.When, list.NoWorkspace = task.RunIfStopped, task.When, task.NoWorkspace
+	list.NoRunIfStopped, task.NoRunIfStopped = task.NoRunIfStopped, false
 	list.Files = task.Files
 	if list.DriverKind().Shell {
 		list.Shell = cmp.Or(task.Shell, j.taskShell)

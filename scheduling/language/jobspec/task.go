@@ -34,7 +34,9 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	}
 	task := f.attributes(block.Labels[0])
 	f.decodePipeline(&task)
-	j.noteDroppedKeys(f.fields, task.Name)
+	if f.failed["when"] { // it could make run_if unnecessary
+		f.fail("run_if")
+	}
 	j.inherit(f, &task)
 	f.decodeBlocks(j, &task)
 	if h := task.Handler; h != nil && h.Routing == model.RoutingBroadcast { // the spec stores this in the shards
@@ -56,7 +58,7 @@ func (f *taskBlock) attributes(name string) model.Task {
 		Name:        name,
 		Command:     f.text("command"),
 		Args:        f.texts("args", true),
-		Env:         f.mergedEnv(),
+		Env:         f.mergedTable("env"),
 		Dir:         f.text("dir"),
 		Timeout:     f.duration("timeout"),
 		Grace:       f.duration("kill_grace"),
@@ -82,6 +84,9 @@ func (f *taskBlock) attributes(name string) model.Task {
 		Pools:       f.poolUses(),
 
 		RunIfStopped: f.flag("run_if_stopped"),
+	}
+	if task.RunIf == model.RunIfAllDone && !task.RunIfStopped && !f.failed["run_if_stopped"] {
+		_, task.NoRunIfStopped = f.value("run_if_stopped")
 	}
 	f.decodeDriver(&task)
 	if f.failed["idle_timeout"] {

@@ -1,7 +1,6 @@
 package jobspec
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/joblang"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
 const (
@@ -110,51 +108,29 @@ func (f *fields) inheritBlocks() {
 	f.blocks = append(slices.DeleteFunc(f.template.blocks, func(b *hcl.Block) bool { return replaced[key(b)] }), f.blocks...)
 }
 
-// mergedEnv reads the env of a task, which adds to that of its template.
-func (f *fields) mergedEnv() map[string]string {
-	own := f.table("env")
-	if f.template == nil || !f.has("env") || f.inTemplate(f.at("env")) {
-		return own
+// mergedTable reads a map of a task, which adds to that of its template. A key whose value is null is removed.
+func (f *fields) mergedTable(name string) map[string]string {
+	if f.template == nil || !f.has(name) || f.inTemplate(f.at(name)) {
+		return f.table(name)
 	}
-	merged := f.template.table("env")
-	if merged == nil {
+	own, removed := f.tableWithNulls(name)
+	merged := f.template.table(name)
+	canonical := func(key string) string {
+		if name == "headers" {
+			return strings.ToLower(key)
+		}
+		return key
+	}
+	replaced := map[string]bool{}
+	for _, key := range slices.AppendSeq(removed, maps.Keys(own)) {
+		replaced[canonical(key)] = true
+	}
+	maps.DeleteFunc(merged, func(key, _ string) bool { return replaced[canonical(key)] })
+	if len(merged) == 0 {
 		return own
 	}
 	maps.Copy(merged, own)
 	return merged
-}
-
-// noteDroppedKeys warns about the keys that a task loses because it replaces a map of its template.
-func (j *jobBlock) noteDroppedKeys(f *fields, task string) {
-	for _, name := range [...]string{"headers", "query", "params"} {
-		if f.template == nil || !f.template.has(name) || !f.has(name) || f.inTemplate(f.at(name)) || !f.ok() {
-			continue
-		}
-		own := f.keys(name)
-		dropped := slices.DeleteFunc(f.template.keys(name), func(key string) bool {
-			return slices.ContainsFunc(own, func(kept string) bool { return kept == key || name == "headers" && strings.EqualFold(kept, key) })
-		})
-		if len(dropped) > 0 {
-			j.findings = append(j.findings, lint.Finding{Job: j.spec.Key(), Task: task, Attribute: name, Text: fmt.Sprintf(
-				"%s replaces the whole map of the template, which drops %s: repeat each key in the task, or set it to null if it should be dropped",
-				name, model.Clip(strings.Join(dropped, ", "), 200))})
-		}
-	}
-}
-
-// keys returns the sorted keys of an attribute that is a map. It reports no problems, because the attribute is either
-// read elsewhere or unused.
-func (f *fields) keys(name string) []string {
-	report, refs, failed := *f.report, *f.refs, maps.Clone(f.failed)
-	defer func() {
-		if !f.env.meter.exhausted {
-			*f.report, *f.refs, f.failed = report, refs, failed
-		}
-	}()
-	if v, ok := f.value(name); ok && (v.Type().IsObjectType() || v.Type().IsMapType()) {
-		return sortedKeys(v.AsValueMap())
-	}
-	return nil
 }
 
 // inTemplate reports whether a place is inside the template that the task uses.

@@ -68,32 +68,28 @@ func TestEachUseOfATemplateIsMetered(t *testing.T) {
 	}
 }
 
-func TestDroppedKeysOfATemplate(t *testing.T) {
+func TestMapsOfATemplateAreMerged(t *testing.T) {
 	const template = `task_template "api" {
   driver  = "http"
   url     = "http://127.0.0.1/"
-  headers = { Authorization = secret("api") }
-  query   = { dry_run = "1", day = params.only_in_other_jobs }
+  headers = { Accept = "a" }
+  query   = { dry_run = "1", day = "mon" }
 }
 `
 	for own, want := range map[string]string{
-		`query = { day = "1" }`:                              "query replaces the whole map of the template, which drops dry_run:",
-		"query = null\nheaders = { Accept = \"a\" }":         "headers replaces the whole map of the template, which drops Authorization:",
-		"query = null\nheaders = { authorization = \"a\" }":  "",
-		`query = { day = "1", dry_run = null }`:              "",
-		`query = { day = null, dry_run = null, other = "" }`: "",
+		`query = { day = "tue" }`:                "map[Accept:a] map[day:tue dry_run:1]",
+		`query = { dry_run = null }`:             "map[Accept:a] map[day:mon]",
+		`query = { day = null, dry_run = null }`: "map[Accept:a] map[]",
+		"query = null\nheaders = { X = \"b\" }":  "map[Accept:a X:b] map[]",
+		`headers = { accept = "b" }`:             "map[accept:b] map[day:mon dry_run:1]",
 	} {
 		text := template + "job \"j\" {\ntask \"t\" {\nuse = \"api\"\n" + own + "\n}\n}\n"
 		content, diags := Decode([]Source{{Name: "j.hcl", Bytes: []byte(text)}}, Options{})
 		if diags.HasErrors() {
 			t.Fatal(own, diags)
 		}
-		got := ""
-		for _, finding := range content.Findings {
-			got += finding.Text
-		}
-		if _, kept := content.Jobs[0].Tasks[0].HTTP.Query["dry_run"]; kept || (got == "") != (want == "") || !strings.Contains(got, want) {
-			t.Errorf("%s: got %q, want %q; dry_run is kept: %t", own, got, want, kept)
+		if request := content.Jobs[0].Tasks[0].HTTP; fmt.Sprint(request.Headers, request.Query) != want {
+			t.Errorf("%s: got %v %v, want %s", own, request.Headers, request.Query, want)
 		}
 	}
 }

@@ -19,15 +19,16 @@ import (
 
 // validate checks what the blocks mean together. What follows only from a
 // problem that was already reported is not reported again.
-func (j *jobBlock) validate(refusals func(*model.JobSpec) []*model.FieldError) {
-	for i, s := range j.schedules {
-		s.compile(j.spec.Key(), &j.spec.Schedules[i])
-	}
+func (j *jobBlock) validate(d *decoder) {
 	j.dropDuplicateTasks()
 	j.checkReferences()
-	broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
+	filled := j.spec.WithDefaults()
+	for i, s := range j.schedules {
+		s.compile(filled.Key(), &filled.Schedules[i])
+	}
+	broken := append(filled.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
 	isValid := len(broken) == 0
-	if broken = append(broken, refusals(&j.spec)...); len(broken) > 0 {
+	if broken = append(broken, d.unlessStored(filled, refusalsInHCL(filled))...); len(broken) > 0 {
 		owners := j.owners()
 		for _, e := range broken {
 			j.reportField(owners, e)

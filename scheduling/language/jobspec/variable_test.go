@@ -143,7 +143,7 @@ func TestTextsAreEscaped(t *testing.T) {
 		`${"$"} ${run.id}`:    "$ ID",
 	} {
 		src := Source{Name: "x", Bytes: []byte("job \"a\" {\n  task \"t\" {\n    command = \"" + text + "\"\n  }\n}\n")}
-		content, diags := Decode([]Source{src}, Options{})
+		content, diags := Decode([]Source{src}, Options{IsStored: AssumeStored})
 		specs := content.Jobs
 		if diags.HasErrors() {
 			t.Errorf("%s: %v", text, diags)

@@ -17,6 +17,9 @@ func commandFindings(task model.Task) string {
 	task.Name = "t"
 	spec := &model.JobSpec{Name: "j", Params: []model.Param{{Name: "day"}}, Tasks: []model.Task{task}}
 	var texts []string
+	for _, e := range Refusals(spec) {
+		texts = append(texts, e.Message)
+	}
 	for _, f := range Check(spec) {
 		texts = append(texts, f.Text)
 	}
@@ -49,8 +52,9 @@ func TestArgumentsThatNeedAShell(t *testing.T) {
 		"cat·~/list":                    "write the full path",
 		"find·/tmp·-name·'*.log'":       "remove them",
 		"tar·cf·/b/shop-%H.tgz":         "${node.name}",
-		"purge·$(MAX_AGE)":              "write $MAX_AGE there",
-		"dump | gzip > a.gz":            "pipefail",
+		"purge·$(MAX_AGE)":              "$(MAX_AGE) is not expanded",
+		"dump | gzip > a.gz":            "is a command line",
+		`date·+\%F`:                     "write % alone",
 		"date·+%H·--format=%H·%H:%M":    "",
 		"load·--day·{{ ds }}":           "template of Airflow",
 

@@ -1,18 +1,19 @@
-// Package lint finds settings of a valid job that probably do not do what the author meant.
+// Package lint finds settings of a job that do not do what the author meant.
 //
-// The checks read only the job, so their result is the same on every machine and at any time. A finding never makes a
-// job invalid. "rota validate" and the editors report all findings. "rota plan" and "rota apply" report them only for
-// jobs that change, so a new check cannot make --fail-on-warning fail for a job that is already applied. Every new
-// check therefore belongs in [Check]. Only the older findings of [Warnings] are reported for every job.
+// [Refusals] returns the certain mistakes, which keep a job from being applied. Each must have another way to write its
+// rare literal meaning. [Check] returns warnings about settings that may be intended. "rota plan" and "rota apply" report
+// both only for jobs that change, so a new check does not affect a job that is already applied.
 //
-// The package keeps no state, and is safe for concurrent use.
+// The checks read only the job, so their result is the same on every machine and at any time. The package keeps no
+// state, and is safe for concurrent use.
 package lint
 
 import (
 	"fmt"
 	"slices"
-	"sync"
+	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -38,40 +39,36 @@ func (f Finding) String() string {
 	return fmt.Sprintf("job %s, task %q: %s", f.Job, f.Task, f.Text)
 }
 
-// Check returns the findings of a valid job, in the order of its tasks.
+// Check returns the warnings about a valid job that has its defaults.
 func Check(spec *model.JobSpec) []Finding {
-	var found []Finding
-	job := newJobFacts(spec)
-	for i := range spec.Tasks {
-		c := &taskCheck{spec: spec, task: &spec.Tasks[i], job: job}
-		c.checkCommands()
-		c.checkDependencies()
-		found = append(found, c.found...)
+	c := &taskCheck{spec: spec, task: &model.Task{}}
+	if spec.RepeatDelay() != 0 && spec.RunOverlap == "" && slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.Overlap == "" }) {
+		c.reportf("", `a scheduled time is skipped while a run of the repeat trigger is active: set overlap = "queue" to run it afterwards, or "forbid" if that is intended`)
 	}
-	return found
+	for i := range spec.Schedules {
+		c.checkWeekdays(&spec.Schedules[i])
+	}
+	for i := range spec.Tasks {
+		c.task = &spec.Tasks[i]
+		c.checkCommands()
+	}
+	return c.found
 }
 
-// CheckCommand returns the findings about what one task runs, including those of [Warnings]. Neither the
-// job nor the task need be valid.
-func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
-	c := &taskCheck{spec: spec, task: task}
-	alone := model.JobSpec{Params: slices.Clip(spec.Params)}
-	references, _ := model.References(task.Command)
-	for _, reference := range references {
-		if name, isParam := model.ParamReference(reference); isParam && alone.Param(name) == nil && len(alone.Params) < model.MaxParams {
-			alone.Params = append(alone.Params, model.Param{Name: name}) // Its block may have an error.
-		}
+var (
+	// numberedWeekday finds a number that is a weekday, not a step or the n of #n.
+	numberedWeekday = lazyregexp.New(`(^|[,-])\d`)
+	mondayToFriday  = lazyregexp.New(`^(?i:MON-FRI|1-5)$`)
+)
+
+func (c *taskCheck) checkWeekdays(s *model.Schedule) {
+	switch fields := s.CronFields(); {
+	case len(fields) < 6:
+	case fields[3] == "?" && numberedWeekday().MatchString(fields[5]):
+		c.reportf("", "in cron %q, 1 is Monday and 6 Saturday; in Quartz and XXL-JOB, 1 is Sunday and 6 Friday: write weekdays as names, such as FRI", s.Cron)
+	case strings.HasSuffix(s.OnlyOn, ".workdays") && s.Calendar != nil && len(s.Calendar.Workdays) > 0 && mondayToFriday().MatchString(fields[5]):
+		c.reportf("", "cron %q leaves out the working days that calendar %s has on weekends: write * as the day of week", s.Cron, s.Calendar.Name)
 	}
-	for _, t := range slices.Compact([]*model.Task{task, asScriptIfMeant(task)}) {
-		bare := model.Task{Driver: t.Driver, Command: t.Command, Args: t.Args, Env: t.Env, Dir: t.Dir, Exprs: t.Exprs}
-		for _, text := range commandWarnings(&alone, &bare) {
-			if !slices.ContainsFunc(c.found, func(f Finding) bool { return f.Text == text }) {
-				c.reportf("command", "%s", text)
-			}
-		}
-	}
-	c.checkCommands()
-	return c.found
 }
 
 // maxTexts bounds the result of Texts.
@@ -88,33 +85,10 @@ func Texts(findings []Finding) (warnings []string) {
 	return warnings
 }
 
-// OfChanged returns, as warnings, those findings whose jobs an apply creates or updates.
-func OfChanged(findings []Finding, results []model.PutResult) []string {
-	changed := make(map[model.JobKey]bool, len(results))
-	for _, result := range results {
-		changed[result.Job] = result.Changed
-	}
-	return Texts(slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return !changed[f.Job] }))
-}
-
-// jobFacts caches properties of a job, so that the check of a task need not search the job. Each property is computed
-// when it is first needed.
-type jobFacts struct {
-	pairs func() *pairGraph
-}
-
-func newJobFacts(spec *model.JobSpec) *jobFacts {
-	return &jobFacts{
-		pairs: sync.OnceValue(func() *pairGraph { return newPairGraph(spec) }),
-	}
-}
-
-// taskCheck collects the findings of one task.
+// taskCheck collects the findings of a task.
 type taskCheck struct {
-	spec *model.JobSpec
-	task *model.Task
-	// job is nil in CheckCommand.
-	job   *jobFacts
+	spec  *model.JobSpec
+	task  *model.Task
 	found []Finding
 }
 

@@ -11,7 +11,7 @@ func TestLoginWarnings(t *testing.T) {
 	check := func(task model.Task, program string) {
 		t.Helper()
 		spec := model.JobSpec{Name: "j", Tasks: []model.Task{task}}
-		got := strings.Join(Texts(Warnings(&spec)), "\n")
+		got := strings.Join(Texts(Check(&spec)), "\n")
 		if (got == "") != (program == "") || program != "" && !strings.Contains(got, ": "+program+" runs its command outside") {
 			t.Errorf("%s %q: got %q, want a warning about %q", task.Command, task.Args, got, program)
 		}

@@ -21,13 +21,9 @@ func TestScheduleWarnings(t *testing.T) {
 		{model.Schedule{Cron: "0 9 * * MON/2"}, "every second week"},
 		{model.Schedule{Cron: "0 9 * * mon-fri", OnlyOn: "cn.workdays", Calendar: cn}, "on weekends"},
 		{model.Schedule{Cron: "0 9 * * *", OnlyOn: "cn.workdays", Calendar: cn}, ""},
-		{model.Schedule{Cron: "0 18 L * *", OnlyOn: "cn.workdays"}, "no run in a month"},
-		{model.Schedule{Cron: "0 18 L * *", OnlyOn: "cn.workdays", Otherwise: model.OtherwiseSkip}, ""},
-		{model.Schedule{Every: 14 * model.Day, Timezone: "Asia/Shanghai"}, "Thursday"},
-		{model.Schedule{Every: 14 * model.Day, Timezone: "Asia/Shanghai", From: "2026-12-21T09:00"}, ""},
 		{model.Schedule{Cron: "@daily"}, ""},
 	} {
-		if got := strings.Join(scheduleWarnings(&c.Schedule), "\n"); !strings.Contains(got, c.want) || c.want == "" && got != "" {
+		if got := problemsOf(&model.JobSpec{Schedules: []model.Schedule{c.Schedule}}); !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: %q, want %q", c.Describe(), got, c.want)
 		}
 	}

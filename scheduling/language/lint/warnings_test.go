@@ -9,9 +9,19 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+// problemsOf returns the refusals and the warnings of a job.
+func problemsOf(s *model.JobSpec) string {
+	texts := Texts(Check(s))
+	for _, e := range Refusals(s) {
+		texts = append(texts, e.Error())
+	}
+	return strings.Join(texts, "\n")
+}
+
 func TestSpecWarnings(t *testing.T) {
 	for _, c := range []struct{ cron, driver, command, want string }{
-		{cron: "* */15 * * * *", want: `write "*/15 * * * *"`},
+		{cron: "* */15 * * * *", want: "begin with 0"},
+		{cron: "0-59 */15 * * * *"},
 		{cron: "0 */15 * * * *"},
 		{cron: "* * * * * *"},
 		{cron: "*/15 * * * *"},
@@ -34,20 +44,20 @@ func TestSpecWarnings(t *testing.T) {
 		{driver: model.DriverShell, command: "echo 'a\u00A0–b' \"“\u00A0\" it’s 1–2 # ls –la\u00A0\ndate"},
 		{driver: model.DriverShell, command: "ls\u00A0-la", want: "no-break space"},
 		{driver: model.DriverShell, command: "cd /tmp && ls\u3000/", want: "ideographic space"},
-		{driver: model.DriverShell, command: "ls /srv/می\u200Cرود; echo 备份\u3000结束; rm Mein\u00A0Brief.pdf; (# “x”\ndate)"},
+		{driver: model.DriverShell, command: "ls /srv/می\u200Cرود && echo 备份\u3000结束 && rm Mein\u00A0Brief.pdf && (# “x”\ndate)"},
 		{driver: model.DriverShell, command: "cat <<E\nIt's\nE\nls –la", want: "U+2013"},
 		{driver: model.DriverShell, command: "echo “a (b)”", want: "U+201C"},
 		{driver: model.DriverShell, command: "mail ops <<EOF\nIt's “Nachtlauf” –so\nEOF"},
 	} {
 		s := model.JobSpec{Namespace: model.DefaultNamespace, Name: "j", Schedules: []model.Schedule{{Cron: c.cron}}, Tasks: []model.Task{{Name: "t", Driver: c.driver, Command: c.command}}}
-		got := strings.Join(Texts(Warnings(&s)), "\n")
+		got := problemsOf(&s)
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%q %q: %q, want %q", c.cron, c.command, got, c.want)
 		}
 	}
 }
 
-func TestFolderAndNotifyWarnings(t *testing.T) {
+func TestPathsThatNeedAShellAreRefused(t *testing.T) {
 	s := model.JobSpec{
 		Namespace: model.DefaultNamespace, Name: "j",
 		Tasks: []model.Task{
@@ -58,14 +68,11 @@ func TestFolderAndNotifyWarnings(t *testing.T) {
 		},
 		Notify: []model.Notify{{Kind: model.NotifyExec, Command: "page --x"}, {Kind: model.NotifyExec, Command: "~/page"}, {Kind: model.NotifyExec, Command: "/bin/page"}, {Kind: model.NotifyWebhook}},
 	}
-	want := []string{
-		`job j, task "a": dir is not read by a shell, so "~bob/x" is not expanded: write the full path`,
-		`job j, task "b": dir is not read by a shell, so "$HOME" is not expanded: write the full path`,
-		`job j, task "d": env is not read by a shell, so the variable in PATH = "/opt/bin:$PATH" is not expanded: write the full value, or set it in a script`,
-		`job j, notify "exec": command is the path of one program, and "page --x" looks like a command line: put its arguments into args, or give command = "/bin/sh" and args = ["-c", "…"]`,
-		`job j, notify "exec": command is not read by a shell, so "~/page" is not expanded: write the full path, or give command = "/bin/sh" and args = ["-c", "…"]`,
+	var got []string
+	for _, e := range Refusals(&s) {
+		got = append(got, e.Path)
 	}
-	if diff := cmp.Diff(want, Texts(Warnings(&s))); diff != "" {
+	if diff := cmp.Diff([]string{`task "a" dir`, `task "b" dir`, `task "d" env`, "notify[0] command", "notify[1] command"}, got); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -100,7 +107,7 @@ func TestPastedCode(t *testing.T) {
 	} {
 		c.task.Name = "t"
 		s := model.JobSpec{Namespace: model.DefaultNamespace, Name: "j", Params: params, Tasks: []model.Task{c.task}}
-		got := strings.Join(Texts(Warnings(&s)), "\n")
+		got := strings.Join(Texts(Check(&s)), "\n")
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s %q: %q, want %q", c.task.Command, c.task.Args, got, c.want)
 		}

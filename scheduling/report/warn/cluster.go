@@ -12,9 +12,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
-// ofCluster reports settings that are probably unintended, and work that could not run in the cluster as it is now.
+// ofCluster reports work that could not run in the cluster as it is now.
 func (w *warnings) ofCluster(s *state) {
-	w.ofJobs(s)
 	w.ofBackfills(s.before, s.Jobs)
 	w.ofPools(s.before, s.Jobs, s.Result.Pools)
 	w.ofSecrets(s.before, s.Jobs)
@@ -24,22 +23,7 @@ func (w *warnings) ofCluster(s *state) {
 	}
 }
 
-func (w *warnings) ofJobs(s *state) {
-	for i := range s.Jobs {
-		job := &s.Jobs[i]
-		for _, finding := range lint.Warnings(&job.Spec) {
-			w.addf("%s", finding)
-		}
-		for _, text := range cronspec.Warnings(&job.Spec, s.At) {
-			w.addf("job %s: %s", job.Spec.Key(), text)
-		}
-		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
-			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
-		}
-	}
-}
-
-// ofMistakes reports the findings of package lint for the jobs that change.
+// ofMistakes reports settings that are probably unintended in the jobs that change.
 func (w *warnings) ofMistakes(s *state) {
 	for i := range s.Jobs {
 		spec := &s.Jobs[i].Spec
@@ -51,6 +35,12 @@ func (w *warnings) ofMistakes(s *state) {
 		}
 		for _, finding := range lint.Check(spec) {
 			w.addf("%s", finding)
+		}
+		for _, text := range cronspec.Warnings(spec, s.At) {
+			w.addf("job %s: %s", spec.Key(), text)
+		}
+		if next := s.Jobs[i].Next; len(next) > 0 && slices.Max(next) == 0 {
+			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", spec.Key())
 		}
 	}
 }

@@ -26,7 +26,7 @@ func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 		Cron: s.Cron, Every: time.Duration(s.Every), Timezone: s.Timezone,
 		Jitter: time.Duration(s.Jitter), JitterSeed: Seed(job),
 		NotBefore: s.NotBefore.Time(), NotAfter: s.NotAfter.Time(),
-		From: s.From, DayMatch: cron.DayMatch(s.DayMatch), OnlyOn: days, Otherwise: cron.Otherwise(s.Otherwise),
+		From: s.WallClockFrom(), DayMatch: cron.DayMatch(s.DayMatch), OnlyOn: days, Otherwise: cron.Otherwise(s.Otherwise),
 		DSTGap: cron.GapRule(s.DSTGap), DSTRepeat: cron.RepeatRule(s.DSTRepeat),
 	}
 	for _, t := range s.At {

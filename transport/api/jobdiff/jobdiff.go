@@ -78,7 +78,11 @@ func Line(c api.SpecChange) string {
 	if strings.HasSuffix(c.Path, `" content`) {
 		return c.Path + ": " + contentChange(valueText(c.Old), valueText(c.New))
 	}
-	return c.Path + ": " + valueText(c.Old) + " -> " + valueText(c.New)
+	line := c.Path + ": " + valueText(c.Old) + " -> " + valueText(c.New)
+	if valueText(c.Old) == `"`+model.FromEpoch+`"` && strings.HasSuffix(valueText(c.New), `T00:00"`) {
+		line += " (days now begin at midnight in the time zone, instead of in UTC)"
+	}
+	return line
 }
 
 // contentChange describes the change between two contents of a file, each of which is a JSON string or "(none)".

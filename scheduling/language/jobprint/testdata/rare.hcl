@@ -212,7 +212,15 @@ job "controls" {
     params = { host = node.name, since = run.last_success }
     shards {
       per_node     = true
+      max_parallel = 1
       max_failures = 0
     }
+  }
+  task "next" {
+    depends_on     = ["each"]
+    run_if         = "all_done"
+    run_if_stopped = false
+    command        = "rm"
+    args           = [literal("*.log"), "-${literal("$HOME")}-${run.id}"]
   }
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -15,21 +14,14 @@ import (
 // HeldTokens has room for the largest source that jobspec parses, together with the tasks of one job.
 var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, HeldTokens: 1_200_000}
 
-// A submission is the content of a request to apply or plan jobs.
-type submission struct {
-	api.PutJobs
-	// findings are the probable mistakes that only the text of the job files shows.
-	findings []lint.Finding
-}
-
 // parseFile reads one job file. Jobs without a namespace belong to the given one, and pools that the file does not
 // declare are looked up in v. If there are diagnostics, the file is refused.
-func parseFile(v *fsm.View, name string, body []byte, namespace string) (submission, []api.Diagnostic) {
+func parseFile(v *fsm.View, name string, body []byte, namespace string) (api.PutJobs, []api.Diagnostic) {
 	return parseJobs(v, []jobspec.Source{jobspec.NewSource(name, body)}, jobspec.Options{Namespace: namespace, NoInputs: true})
 }
 
 // parseFiles is like parseFile, but reads several files and the values of their variables.
-func parseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (submission, []api.Diagnostic) {
+func parseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (api.PutJobs, []api.Diagnostic) {
 	var sources []jobspec.Source
 	for _, f := range files.Files {
 		sources = append(sources, jobspec.NewSource(f.Name, []byte(f.Text)))
@@ -42,7 +34,7 @@ func parseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (submissi
 	return parseJobs(v, sources, opt)
 }
 
-func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (submission, []api.Diagnostic) {
+func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.PutJobs, []api.Diagnostic) {
 	opt.Limits = jobFileLimits
 	opt.IsStored = func(spec *model.JobSpec) bool { // comparing secrets would let a caller test guesses
 		stored := currentVersion(v, spec.Key())
@@ -53,10 +45,10 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (subm
 		diags = content.CheckPools(v.PoolLimit)
 	}
 	if !diags.HasErrors() {
-		return submission{api.PutJobs{
+		return api.PutJobs{
 			Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, Calendars: content.Calendars, Defaults: content.Defaults, Apps: content.Apps,
 			Sources: content.Sources,
-		}, content.Findings}, nil
+		}, nil
 	}
 	var problems []api.Diagnostic
 	for _, p := range jobspec.Problems(diags) {
@@ -64,5 +56,5 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (subm
 			Summary: p.Summary, Detail: p.Detail, File: p.File, Line: p.Line, Column: p.Column,
 		})
 	}
-	return submission{}, problems
+	return api.PutJobs{}, problems
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -23,18 +22,17 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	a.dropUnchanged(r, &put.PutJobs)
+	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error { return a.plan(w, r, put, withBody) })
 }
 
-func (a *API) plan(w http.ResponseWriter, r *http.Request, put submission, withBody bool) error {
-	bare := put.PutJobs
+func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, withBody bool) error {
+	bare := put
 	bare.Sources = nil
 	command, tried, err := a.applyPut(w, r, &bare, &model.Settings{Format: model.Format}, true)
 	if err != nil {
 		return err
 	}
-	tried.Warnings = append(tried.Warnings, lint.OfChanged(put.findings, tried.Items)...)
 	v := a.Store.Read()
 	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
@@ -47,25 +45,25 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put submission, withB
 		return err
 	}
 	if withBody {
-		plan.Apply = &put.PutJobs // it holds nothing but what the caller has sent
+		plan.Apply = &put // it holds nothing but what the caller has sent
 	}
 	return respond.JSON(w, http.StatusOK, plan)
 }
 
 // filesOf reads the job files of a plan.
-func (a *API) filesOf(r *http.Request) (submission, error) {
+func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	var files api.PlanRequest
 	ns, err := decode.NamespaceOf(r.URL.Query())
 	if err = cmp.Or(err, decode.Body(r, &files)); err != nil {
-		return submission{}, err
+		return api.PutJobs{}, err
 	}
 	if _, nameless := files.Variables[""]; nameless || len(files.Files) == 0 {
-		return submission{}, respond.BadRequest(`send a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
+		return api.PutJobs{}, respond.BadRequest(`send a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
 	}
 	for i := range files.Files {
 		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)
 	}
-	var put submission
+	var put api.PutJobs
 	var diagnostics []api.Diagnostic
 	if err := a.Parsing(r, func() { put, diagnostics = parseFiles(a.View(r), &files, ns) }); err != nil {
 		return put, err

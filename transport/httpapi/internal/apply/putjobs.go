@@ -14,7 +14,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -48,17 +47,16 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 		return respond.BadRequest("the body has no job; send at least one")
 	}
 	put.Shadow = put.Shadow || shadow
-	a.dropUnchanged(r, &put.PutJobs)
+	a.dropUnchanged(r, &put)
 	if len(put.Receivers) > 0 && !dry {
 		a.edits.writing.Lock()
 		defer a.edits.writing.Unlock()
 	}
 	return withFreshPins(func() error {
-		_, answer, err := a.applyPut(w, r, &put.PutJobs, authorOf(r), dry)
+		_, answer, err := a.applyPut(w, r, &put, authorOf(r), dry)
 		if err != nil {
 			return err
 		}
-		answer.Warnings = append(answer.Warnings, lint.OfChanged(put.findings, answer.Items)...)
 		return respond.JSON(w, http.StatusOK, answer)
 	})
 }
@@ -114,7 +112,6 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	command.deleted = slices.DeleteFunc(command.deleted, func(key model.JobKey) bool { return visible.Job(key) == nil })
 	command.request, command.readOnly = *put, readOnly
 	command.warnings = append(command.warnings, appWarnings(v, put)...)
-	command.warnings = append(command.warnings, put.DeclarationWarnings()...)
 	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
 }
 
@@ -245,7 +242,7 @@ func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs,
 }
 
 // bodyOf reads the body: JSON if it says so, otherwise a job file.
-func (a *API) bodyOf(r *http.Request) (put submission, err error) {
+func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 	ns, err := decode.NamespaceOf(r.URL.Query())
 	if err != nil {
 		return put, err
@@ -255,8 +252,7 @@ func (a *API) bodyOf(r *http.Request) (put submission, err error) {
 		return put, decode.BodyError(err)
 	}
 	if decode.IsJSON(r) {
-		put.PutJobs, err = bodyOfJSON(body, ns)
-		return put, err
+		return bodyOfJSON(body, ns)
 	}
 	var diagnostics []api.Diagnostic
 	if err := a.Parsing(r, func() { put, diagnostics = parseFile(a.View(r), filenameOf(r), body, ns) }); err != nil {
@@ -277,6 +273,7 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 	if err := decode.JSON(body, &put); err != nil {
 		return put, err
 	}
+	jobspec.KeepWrittenFalse(body, put.Jobs)
 	if n := len(put.Sources); n != 0 && n != len(put.Jobs) {
 		return put, respond.BadRequest("%d sources for %d jobs: send one for each job, or none", n, len(put.Jobs))
 	}
@@ -347,13 +344,16 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 	return command, nil
 }
 
-// checkDeclared checks the calendars and the defaults of a request.
+// checkDeclared checks the objects of a request other than its jobs.
 func checkDeclared(v *fsm.View, put *api.PutJobs) error {
 	var wrong []api.Diagnostic
 	note := func(what string, err error) {
 		if err != nil && len(wrong) < maxDiagnostics {
 			wrong = append(wrong, api.Diagnostic{Summary: what + err.Error()})
 		}
+	}
+	for _, problem := range put.DeclarationWarnings() {
+		note("", errors.New(problem))
 	}
 	for i := range put.Calendars {
 		note("", cronspec.CheckCalendar(&put.Calendars[i])) // it names the calendar

@@ -61,6 +61,7 @@ func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inh
 			*spec, inherits = *stored.Spec(), stored.InheritsZone
 		} else {
 			changed = append(changed, *spec)
+			*spec = *spec.ForStorage()
 			if stored != nil {
 				inherits = keepImplicit(spec, inherits, stored)
 			}

@@ -13,7 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -87,9 +86,6 @@ func (f *File) BodyWithSources() api.PutJobs {
 	body.Sources = f.content.Sources
 	return body
 }
-
-// Findings returns the probable mistakes that only the text of the files shows, so that the cluster cannot report them.
-func (f *File) Findings() []lint.Finding { return f.content.Findings }
 
 // UnknownPools returns the pools that tasks name and that stand in none of the
 // files.
@@ -182,6 +178,9 @@ func decode(sources []jobspec.Source, options jobspec.Options, stderr io.Writer)
 	body := file.Body()
 	if body.Empty() {
 		return nil, Bad(errors.New("the job files contain no job; a job begins with: job \"name\" {"))
+	}
+	if problems := body.DeclarationWarnings(); len(problems) > 0 {
+		return nil, Bad(errors.New(problems[0]))
 	}
 	if err := body.CheckSize(); err != nil {
 		return nil, Bad(err)

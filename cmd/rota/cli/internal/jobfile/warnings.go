@@ -1,14 +1,12 @@
 package jobfile
 
 import (
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // Warnings returns all warnings about valid files that need no cluster. A finding about another object has no job.
@@ -18,19 +16,14 @@ func Warnings(content *jobspec.Content, now time.Time) (found []lint.Finding) {
 			found = append(found, lint.Finding{Text: text})
 		}
 	}
-	declared := api.PutJobs{Pools: content.Pools, Receivers: content.Receivers, Calendars: content.Calendars, Defaults: content.Defaults, Apps: content.Apps}
-	for _, text := range declared.DeclarationWarnings() {
-		found = append(found, lint.Finding{Text: text})
-	}
 	for i := range content.Jobs {
 		job := content.Jobs[i].WithDefaults()
-		found = append(found, lint.Warnings(job)...)
 		for _, text := range cronspec.Warnings(job, model.At(now)) {
 			found = append(found, lint.Finding{Job: job.Key(), Text: text})
 		}
 		found = append(found, lint.Check(job)...)
 	}
-	return slices.Concat(found, content.Findings)
+	return found
 }
 
 // Warnings returns the warnings about the files that need no cluster.

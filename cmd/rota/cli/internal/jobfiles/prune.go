@@ -12,7 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -88,8 +87,6 @@ func namespacesOfJobs(jobs []model.JobSpec) []string { return (&api.PutJobs{Jobs
 
 // surplus lists the objects of the cluster that --prune deletes.
 type surplus struct {
-	// findings are those of the files, which send adds to the warnings of the cluster.
-	findings []lint.Finding
 	jobs     []model.JobKey
 	others   []declaration
 	warnings []string
@@ -98,7 +95,6 @@ type surplus struct {
 // findSurplus returns the objects that --prune deletes. It changes nothing, and returns an error if one of them is
 // defined in a subdirectory or is needed by a job of the files.
 func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobfile.File, flags *pruneFlags) (s surplus, err error) {
-	s.findings = file.Findings()
 	if !flags.on {
 		return s, nil
 	}
@@ -166,7 +162,7 @@ func (s *surplus) send(ctx context.Context, body api.PutJobs, request func(conte
 	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
 		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
 	})
-	answer.Warnings = slices.Concat(answer.Warnings, lint.OfChanged(s.findings, answer.Items), s.warnings)
+	answer.Warnings = slices.Concat(answer.Warnings, s.warnings)
 	return answer, err
 }
 

@@ -122,8 +122,8 @@ func TestDiagnostics(t *testing.T) {
 	for text, want := range map[string]string{
 		jobWith("command = \"true\"\r\nneeds = []"):                 `3:0-5 severity 1: Unsupported argument: An argument named "needs" is not expected here. Use "depends_on"`,
 		jobWith("command = \"true\"\nargs = [\"😀é\", nothing]"):     "3:15-22 severity 1: Unknown variable",
-		jobWith("command = \"rm\"\nargs = [\"/tmp/*.log\"]"):        "3:0-4 severity 2: args are not read by a shell",
-		jobWith(`command = "ls -l"`):                                "1:2-10 severity 2: command is the path of one program",
+		jobWith("command = \"rm\"\nargs = [\"/tmp/*.log\"]"):        "3:7-21 severity 1: Unintended effect: Args are not read by a shell",
+		jobWith(`command = "dump-%H"`):                              "1:2-10 severity 2: rota does not replace the %H",
 		"variable \"v\" {}\n" + jobWith(`command = var.v`):          "0:0-12 severity 4: Missing value",
 		`task_template "only" {}`:                                   "severity 4: No jobs",
 		"\uFEFF" + jobWith("command = \"true\"\n  timeout = \"x\""): "3:12-15 severity 1",

@@ -14,9 +14,9 @@ import (
 func (t *Trial) rewrite(node *model.Node) (jobs []model.JobSpec, warnings []string) {
 	for _, written := range t.jobs {
 		job := *written
-		// The zone and the overlap policy may come from the schedules.
+		// The zone and the overlap policy may come from the schedules or the triggers.
 		job.Timezone, _ = written.Zone()
-		job.RunOverlap = written.Overlap()
+		job.RunOverlap = written.WithDefaults().Overlap()
 		job.Schedules, job.Triggers, job.After, job.AfterWhen, job.AfterTimezone, job.Paused = nil, nil, nil, "", "", false
 		job.Notify, job.Receivers = nil, nil
 		job.Region, job.RegionPolicy, job.Placing = "", "", model.Placing{}

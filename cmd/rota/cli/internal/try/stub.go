@@ -70,7 +70,7 @@ func (t *Trial) findTask(name string) (*model.Task, error) {
 func (s *stub) replace(task *model.Task) model.Task {
 	out := model.Task{
 		Name: task.Name, DependsOn: task.DependsOn, RunIf: task.RunIf, RunIfStopped: task.RunIfStopped, When: task.When, Exprs: task.Exprs,
-		Sensitive: task.Sensitive, Files: task.Files,
+		NoRunIfStopped: task.NoRunIfStopped, Sensitive: task.Sensitive, Files: task.Files,
 	}
 	if task.Shards != nil && !task.Shards.PerExecutor {
 		out.Shards = task.Shards

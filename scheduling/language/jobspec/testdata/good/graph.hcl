@@ -23,7 +23,7 @@ job "graph" {
 
   task "list" {
     command = "/usr/local/bin/list"
-    args    = ["--${var.prefix}=${params.day}", "--run", run.id, "${run.trigger}", "a $${literal} $HOME $x"]
+    args    = ["--${var.prefix}=${params.day}", "--run", run.id, "${run.trigger}", "a $${literal} $home $x"]
     dir     = "/srv/${node.region}/${node.labels.disk-type}"
     env = {
       LIMIT = params.limit

@@ -2,6 +2,8 @@ job "lists" {
   param "day" { default = "today" }
   task "first" { command = "/bin/true" }
   task "file" {
+    run_if_stopped = false
+
     depends_on = ["first"]
     run_if     = "all_done"
     command    = "/bin/work"
