@@ -90,7 +90,7 @@ func TestKubernetesContainers(t *testing.T) {
 		{"Secret", cronJob("", "envFrom: [{secretRef: {name: c}}]") + "\n" + strings.Replace(config, "ConfigMap", "Secret", 1), false, []string{`secret("c.MODE")`, "!full"}},
 		{"field", cronJob("", "env: [{name: N, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]"), true, []string{`N = "${node.name}"`}},
 		{"placeholder in the image", cronJob("", "image: 'r.example/${APP}'"), false, []string{"paused: the image"}},
-		{"template", fmt.Sprintf(template, "value: v1"), true, []string{`image = "docker.io/library/i:v1" args = ["$${HOME}"]`, "attempts = 2"}},
+		{"template", fmt.Sprintf(template, "value: v1"), true, []string{`image = "docker.io/library/i:v1" args = [literal("$${HOME}")]`, "attempts = 2"}},
 		{"template without a value", fmt.Sprintf(template, "required: true"), false, []string{"paused: the template parameter TAG"}},
 	})
 }

@@ -45,7 +45,7 @@ func TestXXLJobScriptsAndBuiltInHandlers(t *testing.T) {
 		expect(script("GLUE_SHELL", "x"), "partial: the job ran on the machines of its executor"),
 		expect(xxlGroups+script("GLUE_SHELL", "sh run.sh"), `paused: the path "run.sh"`),
 		expect(xxlGroups+script("GLUE_GROOVY", "x"), "left out"),
-		expect(xxlHandler("commandJobHandler", "ls -a $HOME"), `command = "ls" args = ["-a", "$HOME"]`, "workspace = true", `"label.executor-billing"`, "complete=true"),
+		expect(xxlHandler("commandJobHandler", "ls -a $HOME"), `command = "ls" args = ["-a", literal("$HOME")]`, "workspace = true", `"label.executor-billing"`, "complete=true"),
 		expect(xxlHandler("httpJobHandler", `{"url": "http://a.example/x", "method": "get"}`), `method = "GET" url = "http://a.example/x"`, "!body", "complete=true"),
 		expect(xxlHandler("httpJobHandler", "url: http://a.example/\nmethod: get\ndata: b"), `handler = "httpJobHandler"`, "complete=true"),
 		expect(xxlHandler("httpJobHandler", "url: http://a.example/\r\nmethod: post\r\ndata: b"), `method = "POST"`, `body = "b"`, `timeout = "8s"`),

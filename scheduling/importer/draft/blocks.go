@@ -62,7 +62,7 @@ func (w *writer) param(p Param) {
 }
 
 func (w *writer) schedule(s *Schedule) {
-	w.Text("cron", s.Cron)
+	w.Text("cron", unambiguous(s.Cron))
 	w.Text("day_match", s.DayMatch)
 	w.Duration("every", s.Every)
 	if !s.From.IsZero() {
@@ -96,8 +96,10 @@ func (w *writer) constraints(list []Constraint) {
 }
 
 func (w *writer) task(t *Task) {
+	refused := t.refusedAttributes()
 	w.List("depends_on", t.DependsOn)
 	w.Text("run_if", t.RunIf)
+	w.Flag("run_if_stopped", t.RunIfStopped)
 	w.Text("driver", t.Driver)
 	if t.Driver == model.DriverShell { // the other schedulers set none of the options of rota's default shell
 		w.Text("shell", "/bin/sh")
@@ -107,10 +109,12 @@ func (w *writer) task(t *Task) {
 	w.Text("params", t.Params)
 	w.Text("routing", t.Routing)
 	w.container(&t.Container)
-	if t.Command != "" {
+	if refused["command"] && t.Driver != model.DriverShell {
+		w.Set("command", literal(t.Command))
+	} else if t.Command != "" {
 		w.Set("command", hclwriter.Script(t.Command))
 	}
-	hclwriter.WriteList(&w.Writer, "args", t.Args, Text.expression)
+	hclwriter.WriteList(&w.Writer, "args", t.Args, textWriter(refused["args"] || refused["command"]))
 	w.Text("method", t.Method)
 	w.Text("url", t.URL)
 	hclwriter.WriteMap(&w.Writer, "headers", t.Headers, Text.expression)
@@ -118,7 +122,11 @@ func (w *writer) task(t *Task) {
 	w.List("expected_status", t.ExpectedStatus)
 	w.Text("expected_body", t.ExpectedBody)
 	w.Text("user", t.User)
-	w.Text("dir", t.Dir)
+	if refused["dir"] {
+		w.Set("dir", literal(t.Dir))
+	} else {
+		w.Text("dir", t.Dir)
+	}
 	if t.NoWorkspace {
 		w.Set("workspace", "false")
 	}
@@ -128,7 +136,7 @@ func (w *writer) task(t *Task) {
 	w.Flag("idempotent", t.Idempotent)
 	w.Text("on_node_loss", t.OnNodeLoss)
 	w.limits(t)
-	hclwriter.WriteMap(&w.Writer, "env", t.Env, Text.expression)
+	hclwriter.WriteMap(&w.Writer, "env", t.Env, textWriter(refused["env"]))
 	w.taskBlocks(t)
 }
 
@@ -151,6 +159,9 @@ func (w *writer) taskBlocks(t *Task) {
 		w.Block("shards", func() {
 			w.Number("count", t.Shards)
 			w.Flag("per_node", t.PerNode)
+			if t.PerNode { // the other schedulers leave out a machine that is down
+				w.Text("absent_nodes", model.AbsentSkip)
+			}
 			w.Number("max_parallel", t.MaxParallel)
 		})
 	}

@@ -52,6 +52,9 @@ func (c checker) job(j *Job) error {
 	}
 	for i := range shape.Tasks {
 		t := &shape.Tasks[i]
+		if len(t.refusedAttributes()) > 0 {
+			continue
+		}
 		if t.Driver == model.DriverShell && strings.TrimSpace(t.Command) != "" {
 			t.Command = "true"
 		}

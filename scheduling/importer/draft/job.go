@@ -126,6 +126,8 @@ type Task struct {
 	App, Handler, Params, Routing string
 	// Files maps the names of the task's file blocks to their contents.
 	Files map[string]string
+	// RunIfStopped needs a Timeout.
+	RunIfStopped bool
 	// NoWorkspace excludes the task from the job's workspace.
 	NoWorkspace bool
 	// NoRetry lists the exit codes that fail the task without another attempt.

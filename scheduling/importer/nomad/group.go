@@ -1,8 +1,10 @@
 package nomad
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
@@ -80,7 +82,7 @@ func (r *reader) group(a *allocation) {
 			}
 			task := r.task(a, node, taken[i])
 			if task.DependsOn = before; phase == "poststop" {
-				task.RunIf = model.RunIfAllDone
+				task.RunIf, task.RunIfStopped, task.Timeout = model.RunIfAllDone, true, cmp.Or(task.Timeout, poststopTimeout)
 			}
 			a.tasks, names = append(a.tasks, task), append(names, task.Name)
 		}
@@ -102,7 +104,7 @@ func (r *reader) phase(task *tree.Node, a *allocation) string {
 	case hook == "poststart":
 		r.note(lifecycle, draft.Partial, "the poststart task starts together with the main tasks, and may start slightly before them")
 	case hook == "poststop":
-		r.note(lifecycle, draft.Warning, "the poststop task does not run if the run is cancelled: set run_if_stopped and timeout if it must")
+		r.note(lifecycle, draft.Warning, "the poststop task gets a timeout of 24h, because it also runs after a cancellation: shorten that if you can")
 		return hook
 	case hook == "prestart":
 		return hook
@@ -163,3 +165,6 @@ func (r *reader) network(a *allocation, tasks []*tree.Node) {
 	}
 	network.Skip("port", "mbits")
 }
+
+// poststopTimeout limits a poststop task. Nomad has no limit, but a task that runs after a stop needs one.
+const poststopTimeout = 24 * time.Hour

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -30,7 +31,7 @@ func (r *reader) readService() {
 		if step.key == "ExecStart" && before == len(r.job.Tasks) {
 			r.job.Notef(draft.LeftOut, "%s has no ExecStart, so there is no command to run", u.name)
 		} else if step.key == "ExecStopPost" && 0 < before && before < len(r.job.Tasks) {
-			r.job.Tasks[before].RunIf = model.RunIfAllDone
+			markCleanup(r.job.Tasks[before:])
 		}
 	}
 	for i := 1; i < len(r.job.Tasks); i++ {
@@ -186,4 +187,13 @@ func (r *reader) substitute(s setting, text string, env map[string]draft.Text) (
 		argv = append(argv, w.text)
 	}
 	return argv
+}
+
+// markCleanup makes the commands of ExecStopPost run however the earlier ones have ended, and also after a stop.
+func markCleanup(tasks []draft.Task) {
+	const defaultStopTimeout = 90 * time.Second
+	tasks[0].RunIf = model.RunIfAllDone
+	for i := range tasks {
+		tasks[i].RunIfStopped, tasks[i].Timeout = true, cmp.Or(tasks[i].KillGrace, defaultStopTimeout)
+	}
 }
