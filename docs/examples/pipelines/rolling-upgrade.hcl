@@ -15,7 +15,6 @@ job "rolling-upgrade" {
     params = { flags = params.flags }
     shards {
       per_node     = true
-      absent_nodes = "fail"
       max_parallel = 1
       max_failures = 0
     }
