@@ -110,24 +110,56 @@ func (v *View) isCovered(row *model.Fire, b *model.Backfill) bool {
 	if b == nil {
 		return v.coversTime(row.JobKey(), row.Last(), row)
 	}
-	reloads := row == nil && b.Trigger == model.TriggerBackfill || row != nil && row.Result == model.RunSucceeded
-	return !reloads && !b.HadParams && v.coversTime(b.JobKey(), b.Time, row)
+	return !asksToReload(row, b) && v.coversTime(b.JobKey(), b.Time, row)
+}
+
+// asksToReload reports whether a request is for more than the repair of a time. row may be nil.
+func asksToReload(row *model.Fire, b *model.Backfill) bool {
+	return b.HadParams || row == nil && b.Trigger == model.TriggerBackfill || row != nil && row.Result == model.RunSucceeded
+}
+
+// incrementalVersion returns the current version of a job if that and the version of a row are incremental, and otherwise
+// nil. row may be nil.
+func (v *View) incrementalVersion(key model.JobKey, row *model.Fire) *model.JobVersion {
+	job := v.Job(key)
+	if job == nil || !v.supports(model.FeatureWholeLoads) {
+		return nil
+	}
+	version := v.Version(key, job.Version)
+	if !isIncremental(version) {
+		return nil
+	}
+	if row != nil {
+		if then := v.Version(key, row.Version); then != nil && !isIncremental(then) {
+			return nil
+		}
+	}
+	return version
+}
+
+// RepeatedLoads returns the tasks with which a make-up of a time would load a period that later runs have already loaded.
+// Such a time is still undone if it has other work, or if another job needs its success. row and b may be nil. resumed is
+// the run that the make-up would continue, or "".
+func RepeatedLoads(v *View, key model.JobKey, t model.Time, row *model.Fire, b *model.Backfill, resumed string) (tasks []string) {
+	version := v.incrementalVersion(key, row)
+	if version == nil || b != nil && asksToReload(row, b) || v.coversTime(key, t, row) {
+		return nil
+	}
+	loads := model.LoadsOf(version.Spec(), model.IsSuccessReference)
+	ahead := slices.DeleteFunc(slices.Clone(loads.Readers), func(reader *model.Task) bool { return !v.hasLoadedPast(version, reader, t) })
+	for _, step := range loads.Steps(ahead, nil) {
+		if kept := v.Task(resumed, step.Name); kept == nil || kept.State.Failed() {
+			tasks = append(tasks, step.Name)
+		}
+	}
+	return tasks
 }
 
 // coversTime implements isCovered for the times of a row up to t. It reads no runs, because they leave the history.
 func (v *View) coversTime(key model.JobKey, t model.Time, row *model.Fire) bool {
-	job := v.Job(key)
-	if job == nil || !v.supports(model.FeatureWholeLoads) {
+	version := v.incrementalVersion(key, row)
+	if version == nil {
 		return false
-	}
-	version := v.Version(key, job.Version)
-	if !isIncremental(version) {
-		return false
-	}
-	if row != nil {
-		if then := v.Version(key, row.Version); then != nil && !isIncremental(then) {
-			return false
-		}
 	}
 	spec := version.Spec()
 	done, loads := succeededBeforeFailure(version, row), model.LoadsOf(spec, model.IsSuccessReference)

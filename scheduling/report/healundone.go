@@ -298,13 +298,18 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 	if why := p.whyUnknown(*t); why != "" {
 		return why, ""
 	}
-	switch m := fsm.PlanMakeUp(p.View, t.row, t.request, p.Now); {
+	m := fsm.PlanMakeUp(p.View, t.row, t.request, p.Now)
+	reloads := fsm.RepeatedLoads(p.View, t.job, t.Time, t.row, t.request, m.RunID)
+	switch {
 	case m.RunID != "" && p.isArchived(t.request):
 		return fmt.Sprintf("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
 	case m.Task != "":
 		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), fromTaskCommand(m)
 	case m.Unsafe != "":
 		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), ""
+	case len(reloads) > 0:
+		why = fmt.Sprintf("a later run has loaded its period, and task %s would load it again", reloads[0])
+		return cmp.Or(p.whyFullLoad(*t), why), p.markDoneCommand(runID, reloads)
 	case m.RunID == "":
 		return p.whyFullLoad(*t), ""
 	case !p.Settings().Supports(model.FeatureResumingHeals):
@@ -318,6 +323,18 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 // fromTaskCommand returns the command that repeats a run from the task that makes resuming it unsafe.
 func fromTaskCommand(m fsm.MakeUp) string {
 	return "rota retry " + m.RunID + " --update --from-task " + m.Task
+}
+
+// markDoneCommand returns the command that continues a run without the given tasks, or "" unless all of them have failed.
+func (s *State) markDoneCommand(runID string, tasks []string) string {
+	command := "rota retry " + runID
+	for _, name := range tasks {
+		if task := s.Task(runID, name); task == nil || task.State != model.TaskFailed {
+			return ""
+		}
+		command += " --mark-done " + name
+	}
+	return command
 }
 
 // healCommand returns the command that previews the make-up of one time. job names the job on the command line.

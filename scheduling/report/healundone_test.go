@@ -136,3 +136,30 @@ func TestWhyOmitsAProblemThatWasMadeUp(t *testing.T) {
 		t.Errorf("the explanation is:\n%s", why)
 	}
 }
+
+func TestMakingUpDoesNotLoadAPeriodAgain(t *testing.T) {
+	load := hourly("a")
+	load.Tasks[0].Args = []string{"${run.task_last_success}"}
+	follower := model.JobSpec{Namespace: load.Namespace, Name: "b", After: []string{"a"}, Tasks: hourly("b").Tasks}
+	w := newWorld(t, load, follower)
+	plan := func(again bool) *MakeUps {
+		found, err := w.state().ToMakeUp(MakeUpRequest{Jobs: model.Selector{Name: "a"}, Range: model.Range{From: midnight, To: w.now + 1}, Again: again})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found
+	}
+	w.run("a", model.AttemptSucceeded, 1)
+	w.run("a", model.AttemptFailed, 1)
+	w.skip("a", model.ReasonMissed, 1)
+	same(t, "undecided times before a later success", plan(false).Undecided, 0)
+
+	w.run("a", model.AttemptSucceeded, 1)
+	found := plan(false)
+	if found.Undecided != 2 || !strings.Contains(found.Listed[0].LeftOut, "would load it again") {
+		t.Fatalf("the plan is %+v", found)
+	}
+	failed, missed := found.Listed[0], found.Listed[1]
+	same(t, "the fixes", []string{failed.Fix, missed.Fix}, []string{"rota retry " + failed.RunID + " --mark-done " + load.Tasks[0].Name, ""})
+	same(t, "times that --again takes", len(plan(true).Jobs[0].Times), 2)
+}

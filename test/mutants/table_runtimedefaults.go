@@ -44,4 +44,10 @@ var runtimeDefaultMutants = []mutant{
 		edits:   []edit{{"scheduling/importer/crontab/guard.go", `if tests < 1 {`, `if tests < 9 {`}},
 		test:    "^TestAFalseGuardSkips$", in: "./scheduling/importer/crontab",
 	},
+	{
+		name: "heal-loads-again", breaks: "a heal loads an old period again for the sake of a follower.",
+		promise: "a heal leaves out a time for which it would repeat work.",
+		edits:   []edit{{"scheduling/report/healundone.go", `len(reloads) > 0`, `len(reloads) > 9`}},
+		test:    "^TestMakingUpDoesNotLoadAPeriodAgain$", in: "./scheduling/report",
+	},
 }
