@@ -260,7 +260,7 @@ type Called struct {
 	RunID string `json:"run_id"`
 	// Params holds the parameter values that were taken from the request. It is omitted for a repeated request.
 	Params map[string]string `json:"params,omitempty"`
-	// Ignored explains why no run was started. It is set only for a request that tests a webhook.
+	// Ignored explains why no run was started. It is set for a test of a webhook, and for a push that deletes a branch or a tag.
 	Ignored string `json:"ignored,omitempty"`
 	// Warnings describes probable mistakes, such as a body that sets none of the trigger's parameters.
 	Warnings []string `json:"warnings,omitempty"`

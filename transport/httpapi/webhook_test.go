@@ -91,6 +91,32 @@ func TestTestDeliveriesStartNoRun(t *testing.T) {
 	wantError(t, w.as("hook", "POST", deployCall, nil, ping...), 409, api.CodeConflict, "cannot be called")
 }
 
+func TestADeletedBranchStartsOnlyJobsThatAskForIt(t *testing.T) {
+	w := callable(t)
+	deletion := `{"ref": "refs/heads/old", "before": "a1", "after": "` + strings.Repeat("0", 40) + `"}`
+	pushes := [][3]string{
+		{"X-GitHub-Event", "push", deletion},
+		{"X-Gitlab-Event", "Push Hook", deletion},
+		{"X-Gitea-Event", "push", payloadForm(deletion)},
+	}
+	for _, c := range pushes {
+		if called := answer[api.Called](t, w.as("hook", "POST", deployCall, c[2], c[0], c[1]), 200); called.RunID != "" || called.Ignored == "" {
+			t.Errorf("%q: the response is %+v", c, called)
+		}
+	}
+	answer[api.Called](t, w.as("hook", "POST", deployCall, "after=0"), 201) // not from a Git service
+
+	s := spec("deploy")
+	s.Params = []model.Param{{Name: "deleted", Default: new("false")}}
+	s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"deleted"}}}
+	w.putJob(s, 0)
+	for _, c := range pushes {
+		if called := answer[api.Called](t, w.as("hook", "POST", deployCall, c[2], c[0], c[1]), 201); called.Params["deleted"] != "true" {
+			t.Errorf("%q: the params are %v", c, called.Params)
+		}
+	}
+}
+
 func TestGitLabsSecretTokenAuthenticatesOnlyCalls(t *testing.T) {
 	w := callable(t)
 	answer[api.Called](t, w.call("POST", deployCall, nil, "X-Gitlab-Token", tokenText("hook")), 201)

@@ -2,9 +2,12 @@ package runs
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -12,6 +15,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+const (
+	// deletedParam is the param with which a call trigger asks for the pushes that delete a branch or a tag.
+	deletedParam    = "deleted"
+	deletionIgnored = `the push deletes a branch or a tag, so no run was started: add "` + deletedParam + `" to the trigger's params to receive such pushes`
 )
 
 // CallJob serves POST /v1/jobs/{name}/call. A caller may not read runs, so the response contains only the run's ID and
@@ -34,6 +43,12 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	if isTestDelivery(r.Header, body) {
 		return a.acknowledgeTest(w, key)
 	}
+	if deletesRef(r.Header, body) {
+		if a.ignoresDeletions(key) {
+			return respond.JSON(w, http.StatusOK, api.Called{Job: key, Ignored: deletionIgnored})
+		}
+		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field
+	}
 	called := api.Called{Job: key}
 	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		called.Params, called.Warnings, err = body.params(spec)
@@ -54,6 +69,24 @@ func isTestDelivery(header http.Header, body *callBody) bool {
 	}
 	before, after := body.event["before"], body.event["after"]
 	return header.Get("X-Gitea-Event") == "push" && before != nil && string(before) == string(after)
+}
+
+// deletesRef reports whether the request is a push that deletes a branch or a tag. Its new commit consists of zeros.
+func deletesRef(header http.Header, body *callBody) bool {
+	fromGit := cmp.Or(header.Get("X-GitHub-Event"), header.Get("X-Gitlab-Event"), header.Get("X-Gitea-Event")) != ""
+	var after string
+	return fromGit && json.Unmarshal(body.event["after"], &after) == nil && after != "" && strings.Trim(after, "0") == ""
+}
+
+// ignoresDeletions reports whether a job can be called, but has not asked for the pushes that delete a branch or a tag.
+func (a *API) ignoresDeletions(key model.JobKey) bool {
+	v := a.Store.Read()
+	job := v.Job(key)
+	if job == nil || job.Deleting {
+		return false
+	}
+	trigger := v.Version(key, job.Version).Spec().CallTrigger()
+	return trigger != nil && !slices.Contains(trigger.Params, deletedParam)
 }
 
 // acknowledgeTest responds to a test delivery without starting a run. It fails if the webhook is set up incorrectly, and
