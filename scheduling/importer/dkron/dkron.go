@@ -84,7 +84,7 @@ func readTags(job *draft.Job, task *draft.Task, entry *tree.Node) {
 	}
 	if task.PerNode = task.Shards == 0; task.Shards > 1 {
 		task.MaxPerNode = 1
-		job.Notef(draft.Warning, "the job runs %d times, whereas Dkron ran it at most once on each node: lower the count of shards if fewer nodes match", task.Shards)
+		job.Notef(draft.Paused, "the job runs %d times, whereas Dkron ran it at most once on each node: lower the count of shards if fewer nodes match", task.Shards)
 	}
 }
 
