@@ -96,6 +96,24 @@ func TestChangesDuringARunMakeOneMore(t *testing.T) {
 	}
 }
 
+func TestNodesThatSeeTheSameFilesTakeTurns(t *testing.T) {
+	l, job := labWithNodes(t), spec("j", 0)
+	job.Triggers = []model.Trigger{{Kind: model.TriggerPath, Path: "/in"}}
+	if got := job.Explicit(false).WithDefaults().Overlap(); got != model.OverlapAllow {
+		t.Errorf("a stored job that is written back has the policy %s", got)
+	}
+	l.put(*job.WithDefaults())
+	l.happens("j", "n1", inbox)
+	l.happens("j", "n2", inbox)
+	runs := l.wantActive("j", "path on n1", "path on n2")
+	if !runs[0].OverlapPolicy().Exclusive || runs[1].Opened {
+		t.Fatalf("the second run does not wait: %+v", runs[1])
+	}
+	l.succeedAtOrigin(runs[0])
+	l.succeedAtOrigin(l.wantActive("j", "path on n2")[0])
+	l.wantActive("j")
+}
+
 func TestForbidHoldsBackTheEventOfAnotherNode(t *testing.T) {
 	l := labWithNodes(t)
 	l.put(watching("j", model.OverlapForbid))

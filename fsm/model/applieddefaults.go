@@ -20,7 +20,7 @@ type appliedDefault struct {
 var appliedDefaults = []appliedDefault{
 	pathDelayDefault,
 	absentNodesDefault,
-	callOverlapDefault,
+	triggerOverlapDefault,
 	localDaysDefault,
 	requiredChoices,
 }

@@ -147,7 +147,8 @@ type JobSpec struct {
 	RegionPolicy string `codec:"rp,omitempty" json:"region_policy,omitempty"`
 	// RunOverlap is the policy for a run that begins while another run of the job is active. A schedule can have its own
 	// policy. By default, scheduled runs use forbid, and other runs use the strictest policy of the schedules, or allow
-	// if there are no schedules. With a repeat trigger, they use forbid, and with a call trigger, queue.
+	// if there are no schedules. With a repeat trigger, they use forbid, and with a call trigger, queue. They also use
+	// queue instead of allow with a path trigger.
 	RunOverlap string `codec:"ov,omitempty" json:"overlap,omitempty"`
 	// Receivers changes which of the job's events the receivers of its namespace get.
 	Receivers []Subscription `codec:"rv,omitempty" json:"receivers,omitempty"`

@@ -1,6 +1,9 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // absentNodesDefault makes a per_node task fail if a node misses its work. The parts of a range or a list can move to
 // other nodes instead.
@@ -19,11 +22,11 @@ func (s *JobSpec) defaultAbsentNodes(policy string) {
 	}
 }
 
-// callOverlapDefault makes the calls of a job run one after the other, so that none is lost or overtaken. Schedules do
-// not inherit that, because the times of a slow job would pile up.
-var callOverlapDefault = appliedDefault{
+// triggerOverlapDefault makes the triggered runs of a job run one after the other. Schedules do not inherit that, because
+// the times of a slow job would pile up.
+var triggerOverlapDefault = appliedDefault{
 	fill: func(s *JobSpec) {
-		if s.RunOverlap != "" || s.CallTrigger() == nil {
+		if s.RunOverlap != "" || !s.queuesByDefault() {
 			return
 		}
 		s.RunOverlap = OverlapQueue
@@ -32,10 +35,18 @@ var callOverlapDefault = appliedDefault{
 		}
 	},
 	spellOut: func(s *JobSpec) {
-		if s.CallTrigger() != nil {
+		if s.queuesByDefault() {
 			s.RunOverlap = s.Overlap() // this is forbid if a schedule would inherit it
 		}
 	},
+}
+
+// queuesByDefault reports whether the job's triggers need a queue. A call must not be lost or overtaken. Two runs must not
+// load the same files, which several nodes may see, but a path trigger also waits under the policy of a schedule or a
+// repeat trigger.
+func (s *JobSpec) queuesByDefault() bool {
+	watchesPath := slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerPath })
+	return s.CallTrigger() != nil || watchesPath && len(s.Schedules) == 0 && s.Overlap() == OverlapAllow
 }
 
 // FromEpoch is the value of [Schedule.From] for an interval that counts elapsed time from 1970 in UTC, whatever its time

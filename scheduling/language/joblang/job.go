@@ -29,7 +29,7 @@ func jobAttributes() []*Entry {
 		attr("expected_duration", Duration, `"30m"`, "A run that takes longer causes an alert.").elsewhere("sla"),
 		attr("late_after", Duration, `"5m"`, "A run that has not started after this time causes an alert.").byDefault(`"1m"`),
 		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
-			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, and otherwise "allow"`).elsewhere(overlapNames),
+			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).elsewhere(overlapNames),
 		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
 		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
 			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
