@@ -78,9 +78,9 @@ func TestWarningsOfJobs(t *testing.T) {
 			t.Fatal(err)
 		}
 		odd := specOf("odd")
-		odd.Schedules = []model.Schedule{{Cron: "* */15 * * * *"}}
+		odd.Schedules = []model.Schedule{{Cron: "0 0 9 ? * 6"}}
 		got := warningsOf(w.store.Read(), []model.PutJob{{Spec: odd, Next: []model.Time{2}}, {Spec: past, Next: next}, {Spec: specOf("by-hand")}}, nil)
-		if len(got) != 2 || !strings.Contains(got[0], "job odd: cron") || !strings.Contains(got[1], "job past: no time") {
+		if len(got) != 2 || !strings.Contains(got[0], "job odd: in cron") || !strings.Contains(got[1], "job past: no time") {
 			t.Errorf("%q", got)
 		}
 	})

@@ -20,8 +20,9 @@ calendar "de" {
 const userOfDefinitions = `job "load-%02d" {
   namespace = "web"
   schedule {
-    cron    = "0 0 29 2 *"
-    only_on = "de.workdays"
+    cron      = "0 0 29 2 *"
+    only_on   = "de.workdays"
+    otherwise = "skip"
   }
   task "main" {
     command = "/bin/true"

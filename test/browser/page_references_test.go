@@ -55,7 +55,7 @@ const mixedTexts = `job "mixed" {
     driver  = "shell"
     when    = params.day != "sunday"
     command = "echo $${HOME} $${run.id} ${run.id} $$\u007bA} $${A:-${shard.index}} ${run.attempt + 1} %%{x}"
-    env     = { A = "$${HOME}", B = "a ${secret("key")}", C = secret("key"), D = { monday = "}" }[params.day] }
+    env     = { A = "$${OTHER}", B = "a ${secret("key")}", C = secret("key"), D = { monday = "}" }[params.day] }
   }
   task "call" {
     driver = "http"

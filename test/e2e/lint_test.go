@@ -11,19 +11,11 @@ import (
 func TestLintWarnsOnlyAboutChangedJobs(t *testing.T) {
 	t.Parallel()
 	const file = `
-task_template "api" {
-  driver = "http"
-  url    = "http://127.0.0.1:1/orders"
-  query  = { dry_run = "1" }
-}
 job "purge" {
+  schedule { cron = "0 0 9 ? * 6" }
   task "old" {
-    use   = "api"
-    query = { before = "2020" }
-  }
-  task "logs" {
-    command = "rm"
-    args    = ["/nonexistent/*.log"]
+    command = "purge"
+    args    = ["2020", "%H"]
   }
 }
 `
@@ -42,7 +34,7 @@ job "purge" {
 		{strings.Replace(file, "2020", "2021", 1), "plan --fail-on-warning -", 1, 2},
 	} {
 		r := c.StartCLIWith(node, nil, step.file, strings.Fields(step.command)...).Wait()
-		if warnings := strings.Count(r.Stderr, "drops dry_run") + strings.Count(r.Stderr, "names of files"); r.Code != step.code || warnings != step.warnings {
+		if warnings := strings.Count(r.Stderr, "in Quartz") + strings.Count(r.Stderr, "of systemd"); r.Code != step.code || warnings != step.warnings {
 			t.Fatalf("rota %s: want exit code %d and %d warnings, got %+v", step.command, step.code, step.warnings, r)
 		}
 	}
@@ -56,8 +48,8 @@ dynamic "job" {
   labels   = ["j${job.value}"]
   content {
     task "t" {
-      command = "rm"
-      args    = ["/nonexistent/*.log"]
+      command = "purge"
+      args    = ["%H"]
       env     = job.value == 29 ? { A = secret("missing") } : {}
     }
   }
@@ -84,12 +76,13 @@ job "j" {
   }
   task "literal" {
     command = "echo"
-    args    = ["$HOME"]
+    args    = [literal("$HOME"), "%H"]
   }
 }
 `
 	output, err := tryCommand(t, file).CombinedOutput()
-	if err != nil || !strings.Contains(string(output), "main in /.") || !strings.Contains(string(output), "$HOME is not expanded") {
+	if err != nil || !strings.Contains(string(output), "main in /.") || !strings.Contains(string(output), "$HOME %H") ||
+		!strings.Contains(string(output), "%H of systemd") {
 		t.Errorf("%v:\n%s", err, output)
 	}
 }

@@ -74,6 +74,7 @@ job "release" {
   }
   task "verify" {
     depends_on = ["deploy"]
+    run_if     = "all_success"
     driver     = "job"
     job        = "suite"
     params     = { host = "deployed-${shard.item}" }
