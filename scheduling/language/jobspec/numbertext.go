@@ -12,8 +12,6 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
-
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // A version 3.10 and a postcode 01234 are numbers to HCL, which writes them out as 3.1
@@ -37,13 +35,26 @@ type written struct {
 // maxForms is how many forms of one number are kept in one call: the modes there are.
 const maxForms = int(big.ToPositiveInf)
 
-// unusual finds what may be a number in another form than HCL writes it: a walk through
-// the syntax costs far more.
-var unusual = lazyregexp.New(`\b0[0-9]|\.[0-9]*0\b`)
+// mayHaveUnusualNumber reports whether a text has digits that begin with a needless zero, or that follow a point and end
+// with a zero. A walk through the syntax costs far more, and so does a regular expression.
+func mayHaveUnusualNumber(text []byte) bool {
+	for start := 0; start < len(text); start++ {
+		end := start
+		for end < len(text) && '0' <= text[end] && text[end] <= '9' {
+			end++
+		}
+		isFraction := start > 0 && text[start-1] == '.'
+		if end > start+1 && text[start] == '0' || end > start && isFraction && text[end-1] == '0' {
+			return true
+		}
+		start = end
+	}
+	return false
+}
 
 // read notes the numbers of a syntax tree. It returns warnings alone.
 func (w *written) read(root hclsyntax.Node, s section) hcl.Diagnostics {
-	if !unusual().Match(s.text()) {
+	if !mayHaveUnusualNumber(s.text()) {
 		return nil
 	}
 	return hclsyntax.VisitAll(root, func(node hclsyntax.Node) hcl.Diagnostics {

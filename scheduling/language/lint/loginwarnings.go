@@ -29,6 +29,9 @@ func loginWarnings(t *model.Task, code string) []string {
 		words := append([]string{t.Command}, t.Args...)
 		code = strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.ContainsAny(word, " \n;|&({") }), " ")
 	}
+	if !slices.ContainsFunc([]string{"su", "pkexec", "run0", "-run", "machinectl", "runuser"}, func(name string) bool { return strings.Contains(code, name) }) {
+		return nil // the expression is slow
+	}
 	found := leavesCgroup().FindStringSubmatch(code)
 	if found == nil {
 		return nil
