@@ -66,7 +66,7 @@ func (s *JobSpec) optionalSteps() map[string]bool {
 		return nil
 	}
 	tasks, optional := NewGraph(s).Tasks, map[string]bool{}
-	for name, t := range tasks {
+	for name, t := range tasks { // order does not matter: each task has its own key
 		first := t
 		if list := tasks[name+ListSuffix]; list != nil && t.followsOnlyItsList() {
 			first = list
