@@ -244,7 +244,7 @@ var movedFields = map[reflect.Type]map[string]string{
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
+	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
 	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
 	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
 	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},

@@ -36,7 +36,6 @@ job "daily-report" {
     depends_on = ["report"]
     driver     = "shell"
     command    = <<-EOT
-      set -eu
       rsync --archive /srv/report/ web.internal:/srv/www/report/
       echo "published run $ROTA_RUN_ID from $ROTA_NODE"
     EOT

@@ -23,6 +23,7 @@ var appliedDefaults = []appliedDefault{
 	triggerOverlapDefault,
 	localDaysDefault,
 	requiredChoices,
+	{fillScripts, spellOutScripts},
 }
 
 // WithDefaults returns the job as it is stored when it is applied. The defaults of its file and of its namespace take

@@ -23,9 +23,6 @@ const (
 	DefaultDriver = DriverExec
 )
 
-// DefaultShell runs the script of a task that names no shell.
-const DefaultShell = "/bin/sh"
-
 // Driver holds the capabilities of a task driver. Other code asks for these instead of comparing the names of drivers.
 type Driver struct {
 	Name string
@@ -64,15 +61,9 @@ var drivers = [...]struct {
 	Driver
 	// attributes lists the attributes that not every driver has, in the order in which they are printed.
 	attributes []attribute
-	// argv returns the command line of a process. The default is the command and its arguments.
-	argv func(*Task) []string
 }{
 	{Driver: Driver{Name: DriverExec, Process: true}},
-	{
-		Driver:     Driver{Name: DriverShell, Process: true, Script: true, Shell: true},
-		attributes: []attribute{{"shell", "Shell", 0}},
-		argv:       func(t *Task) []string { return []string{cmp.Or(t.Shell, DefaultShell), "-c", t.Command} },
-	},
+	{Driver: Driver{Name: DriverShell, Process: true, Script: true, Shell: true}, attributes: []attribute{{"shell", "Shell", 0}}},
 	{Driver: Driver{Name: DriverPodman, Process: true, Image: true}, attributes: []attribute{
 		{"image", "Container.Image", TakesReferences}, {"pull", "Container.Pull", 0}, {"container_user", "Container.User", 0},
 		{"network", "Container.Network", 0}, {"volumes", "Container.Volumes", TakesReferences},
@@ -139,15 +130,8 @@ func (t *Task) AwaitsRun() bool { return t.DriverKind().WaitsFor == WaitRun }
 // IsApproval reports whether the task waits for a person's decision. t may be nil.
 func (t *Task) IsApproval() bool { return t != nil && t.DriverKind().WaitsFor == WaitApproval }
 
-// Argv returns the command line of the task's process.
-func (t *Task) Argv() []string {
-	for i := range drivers {
-		if d := &drivers[i]; d.Name == t.DriverName() && d.argv != nil {
-			return d.argv(t)
-		}
-	}
-	return append([]string{t.Command}, t.Args...)
-}
+// Argv returns the task's command and its arguments. For a script, see [Task.Script].
+func (t *Task) Argv() []string { return append([]string{t.Command}, t.Args...) }
 
 // WithDrivers returns a copy of the spec in which every task names its driver. Only a spec in JSON can omit it.
 func (s *JobSpec) WithDrivers() *JobSpec {

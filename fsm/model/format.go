@@ -46,6 +46,9 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature)
+	}},
 	{FeatureSuccessOrSkipped, `run_if = "success_or_skipped"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.passesSkipped) }},
 	{FeatureTaskLastSuccess, TaskLastSuccessReference, (*JobSpec).ReadsTaskLastSuccess},
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},

@@ -385,8 +385,12 @@ type Task struct {
 	Poll *Poll `codec:"pol,omitempty" json:"poll,omitempty"`
 	// ExitCodes gives some exit codes or HTTP statuses a meaning other than an ordinary failure.
 	ExitCodes *ExitCodes `codec:"ec,omitempty" json:"exit_codes,omitempty"`
-	// Shell is the program that runs the script of the shell driver. Defaults to /bin/sh.
+	// Shell is the program that runs the script of the shell driver, optionally followed by its options. Defaults to
+	// "bash -euo pipefail", or to "#! line" for a script that names its own interpreter.
 	Shell string `codec:"sh,omitempty" json:"shell,omitempty"`
+	// ScriptReferences is set by the cluster if the task's script has references. It is quoted if each of them is one
+	// value. It is pasted in a stored job whose references become a part of the script's text; omit it to change that.
+	ScriptReferences string `codec:"sr,omitempty" json:"script_references,omitempty"`
 	// Files lists files that are added to the job's files, and replace job files of the same name.
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
 	// NoWorkspace keeps the task out of its job's workspace, so that it may run on any node.

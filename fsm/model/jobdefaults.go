@@ -78,6 +78,11 @@ func (s *JobSpec) ForStorage() *JobSpec {
 	for i := range stored.Schedules {
 		stored.Schedules[i].From = stored.Schedules[i].WallClockFrom()
 	}
+	for i := range stored.Tasks {
+		if t := &stored.Tasks[i]; t.ScriptReferences == ReferencesPasted {
+			t.ScriptReferences = ""
+		}
+	}
 	return stored
 }
 

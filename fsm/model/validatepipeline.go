@@ -60,9 +60,10 @@ func (v *validator) pipelineTask(path string, t *Task) {
 			v.add(path+" when", `%.64q: use true, false or one expression, such as tasks.check.output == "changed"`, t.Show(t.When))
 		}
 	}
-	if strings.ContainsAny(t.Shell, " \t\n\x00$") || len(t.Shell) > MaxNameLength {
-		v.add(path+" shell", `%.64q: use a program without arguments, such as "/bin/bash"; set options in the script`, t.Shell)
+	if strings.ContainsAny(t.Shell, "\t\n\x00$") || strings.TrimSpace(t.Shell) != t.Shell && strings.Contains(t.Shell, " ") || len(t.Shell) > MaxNameLength {
+		v.add(path+" shell", `%.64q: use a program and its options, such as "/bin/sh -eu"`, t.Shell)
 	}
+	v.choice(path+" script_references", t.ScriptReferences)
 	if len(t.Files) > 0 {
 		v.ofProcesses(path+" file", t, true)
 		v.files(path+" file", t.Files)

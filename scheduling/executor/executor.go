@@ -58,8 +58,8 @@ type Config struct {
 	Handlers *Handlers
 	// OutputDir is the root of the attempts' output folders.
 	OutputDir string
-	// ItemsDir is a directory that all users can reach, for the files with the items of shards. If it is empty, no
-	// such files are written.
+	// ItemsDir is a directory that all users can reach, for the files with scripts and with the items of shards. If it is
+	// empty, no such files are written.
 	ItemsDir string
 	// WorkspaceDir is a directory for the workspaces of runs and the files of jobs, which the users of all tasks can
 	// reach. It is made when it is first needed. If it is empty, tasks that need it fail to start.
@@ -106,7 +106,7 @@ type Engine struct {
 	unforgotten unforgotten
 	inherited   map[string]string // environment that every process begins with
 	homes       proc.Homes
-	items       *itemFiles
+	files       *attemptFiles
 	users       *proc.Inspector
 	router      xxljob.Router
 	recorders   *proc.Recorders
@@ -196,7 +196,7 @@ func New(cfg Config) *Engine {
 		adoptionDone: make(chan struct{}), claims: claims{added: make(chan struct{}, 1)},
 		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
-		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
+		files: newAttemptFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
 		workDirs: &workdir.Dir{Path: cfg.WorkspaceDir, NodeID: cfg.NodeID, NodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
 		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]model.AttemptRef{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
@@ -211,9 +211,9 @@ func (e *Engine) Run(ctx context.Context) error {
 	if err := e.adopt(ctx); err != nil {
 		return err
 	}
-	e.adoptItemFiles()
+	e.adoptAttemptFiles()
 	e.adoptionOnce.Do(func() { close(e.adoptionDone) })
-	defer e.removeEndedItemFiles()
+	defer e.removeEndedAttemptFiles()
 	defer e.starts.Wait()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return e.reconcileLoop(ctx) })

@@ -13,10 +13,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
-
-// maxExecString is the longest argument or variable that the kernel accepts.
-const maxExecString = 128<<10 - 1
 
 // scope is what an attempt's references can mean.
 type scope struct {
@@ -122,7 +120,11 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 		zone = time.UTC // only ROTA_RUN_TIME needs it, which then names the same moment in UTC
 	}
 	sc.zone = zone
-	sc.evaluator = expr.NewEvaluator(d.Task, expr.Scope{
+	bound, err := script.Bind(d.Task)
+	if err != nil {
+		return nil, err
+	}
+	sc.evaluator = expr.NewEvaluator(bound, expr.Scope{
 		Run: sc.run, Zone: zone, Params: d.Params, Value: sc.value, Encoded: sc.useEncoded,
 		LacksOutput: func(task string) bool { return sc.view.Output(sc.run.ID, task).Missing },
 		Mask:        func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
@@ -190,9 +192,9 @@ func checkExecStrings(what string, list []string) error {
 			}
 			return fmt.Errorf("%s %.64q contains a zero byte, which cannot be passed to a program: pass the value in a file", what, shown)
 		}
-		if len(s) > maxExecString {
+		if len(s) > script.MaxArgument {
 			name, _, _ := strings.Cut(s[:64], "=")
-			return fmt.Errorf("%s %q... has %d bytes, and the limit is %d: split the task into more shards, or pass the value in a file", what, name, len(s), maxExecString)
+			return fmt.Errorf("%s %q... has %d bytes, and the limit is %d: split the task into more shards, or pass the value in a file", what, name, len(s), script.MaxArgument)
 		}
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 func secretByName(_ *fsm.View, _, name string) (string, error) { return "s3cret-" + name, nil }
@@ -87,7 +88,7 @@ func TestExpandIsBounded(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "env: ") {
 		t.Errorf("past the bound: %v", err)
 	}
-	if err := checkExecStrings("argument", []string{"ok", strings.Repeat("x", maxExecString+1)}); err == nil {
+	if err := checkExecStrings("argument", []string{"ok", strings.Repeat("x", script.MaxArgument+1)}); err == nil {
 		t.Error("an argument that the kernel refuses was taken")
 	}
 	if err := checkExecStrings("variable", []string{"A=b\x00c"}); err == nil || !strings.Contains(err.Error(), `"A" contains a zero byte`) {

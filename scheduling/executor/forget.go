@@ -26,7 +26,7 @@ func (e *Engine) forget(ctx context.Context, ended []string, rc *reconciliation)
 	u := &e.unforgotten
 	for _, id := range ended {
 		u.ids[id] = struct{}{}
-		e.items.remove(id)
+		e.files.remove(id)
 	}
 	if len(u.ids) == 0 {
 		return

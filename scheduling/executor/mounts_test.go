@@ -19,7 +19,7 @@ func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 		"in a workspace":       func(r *rig) string { return r.workDirs.Path + "/run-old.1/nas" },
 		"on a workspace":       func(r *rig) string { return r.workDirs.Path + "/run-old.1" },
 		"in a files directory": func(r *rig) string { return r.workDirs.Path + "/files-old/nas" },
-		"beside items":         func(r *rig) string { return r.items.root + "/" + r.items.prefix + "old-1/nas" },
+		"beside items":         func(r *rig) string { return r.files.root + "/" + r.files.prefix + "old-1/nas" },
 		"in output":            func(r *rig) string { return r.cfg.OutputDir + "/old" },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -28,7 +28,7 @@ func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 					var log strings.Builder
 					r := newRig(t)
 					r.cfg.Logger = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
-					r.workDirs.Path, r.items.root, r.cfg.OutputDir, r.cfg.OutputMaxBytes = dir+"/work", dir+"/items", dir+"/output", 1
+					r.workDirs.Path, r.files.root, r.cfg.OutputDir, r.cfg.OutputMaxBytes = dir+"/work", dir+"/items", dir+"/output", 1
 					r.sweeper = outputfs.NewSweeper(r.cfg.OutputDir)
 					must(t, r.workDirs.Create("run-old.1", -1, -1))
 					mounttest.Write(t, dir+"/share"+segment, mountPoint(r)+segment)

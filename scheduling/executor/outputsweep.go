@@ -59,7 +59,7 @@ func (e *Engine) sweep(ctx context.Context) error {
 			}
 		case now := <-next.C:
 			e.sweepOnce(ctx, room{}, now)
-			e.sweepItemFiles()
+			e.sweepAttemptFiles()
 			next.Reset(sweepEvery)
 		case wanted := <-e.wanted:
 			removed := e.sweepOnce(ctx, wanted, time.Now())

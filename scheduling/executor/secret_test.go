@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 // TestSecretInTheEnvironment: of the job's own namespace.
@@ -65,7 +66,7 @@ func TestASecretThatIsMissing(t *testing.T) {
 
 // TestErrorsDoNotShowSecrets: a variable that the kernel would refuse, and the URL of a call.
 func TestErrorsDoNotShowSecrets(t *testing.T) {
-	for _, value := range []string{"s3cret\x00", strings.Repeat("s3cret", maxExecString)} {
+	for _, value := range []string{"s3cret\x00", strings.Repeat("s3cret", script.MaxArgument)} {
 		if err := checkExecStrings("variable", []string{"DB=" + value}); err == nil || !strings.Contains(err.Error(), "DB") || strings.Contains(err.Error(), "s3cret") {
 			t.Errorf("%v", err)
 		}

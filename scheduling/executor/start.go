@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -71,7 +72,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 		e.inContainer(&req, task)
 	}
 	e.starts.Go(func() {
-		if err := e.completeRequest(&req, sc, written); err != nil {
+		if err := e.completeRequest(&req, sc, task, written); err != nil {
 			e.endUnstarted(ref, err.Error(), model.FaultOfTask)
 			return
 		}
@@ -108,7 +109,7 @@ func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartR
 
 // completeRequest does the steps of building a request that can block: looking up a home directory and writing files.
 // The parameter written is the task as the job file has it, before references to parameters and secrets were expanded.
-func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
+func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, task, written *model.Task) error {
 	if written.DirInHome() {
 		home, err := e.homes.Of(req.User)
 		if err != nil {
@@ -120,6 +121,12 @@ func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *mod
 	}
 	if sc.work != nil {
 		if err := e.provide(req, sc.work); err != nil {
+			return err
+		}
+	}
+	e.files.remove(req.ID) // of a start that was refused
+	if task.DriverKind().Shell {
+		if err := e.giveScript(req, sc.run.Job, task); err != nil {
 			return err
 		}
 	}
@@ -161,6 +168,9 @@ func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Ta
 	env := e.environment(sc, task)
 	if err := checkExecStrings("variable", env); err != nil {
 		return nil, nil, err
+	}
+	if task.DriverKind().Shell && len(task.Command) > script.MaxArgument { // it runs from a file
+		return task, env, nil
 	}
 	return task, env, checkExecStrings("argument", task.Argv())
 }

@@ -19,14 +19,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-const script = "#!/bin/sh\n"
-
 func firstAttempt(task string) model.AttemptRef {
 	return model.AttemptRef{RunID: "run", Task: task, Attempt: 1}
 }
 
 func workspaceJob() model.JobSpec {
-	return model.JobSpec{Name: "j", Workspace: true, Files: []model.File{{Name: "bin/load", Content: script}, {Name: "conf", Content: "x"}}, Tasks: []model.Task{
+	return model.JobSpec{Name: "j", Workspace: true, Files: []model.File{{Name: "bin/load", Content: "#!/bin/sh\n"}, {Name: "conf", Content: "x"}}, Tasks: []model.Task{
 		{Name: "a", Command: "./bin/load"},
 		{Name: "b", Command: "x", Args: []string{"${run.workspace}/data"}, Dir: "bin", DependsOn: []string{"a"}},
 	}}

@@ -62,5 +62,5 @@ func TestWidthIsMeasuredInOnePlace(t *testing.T) {
 }
 
 func TestScriptsAreParsedInOnePlace(t *testing.T) {
-	onlyIn(t, `"mvdan\.cc/sh/`, "put checks of scripts in package lint", "scheduling/language/lint/")
+	onlyIn(t, `syntax\.NewParser`, "use script.Parse, which bounds the depth", "scheduling/language/script/")
 }

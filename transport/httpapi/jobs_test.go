@@ -73,7 +73,7 @@ func TestPutJobsRefuses(t *testing.T) {
 	json := []string{"Content-Type", "application/json; charset=utf-8"}
 	var large []string
 	for i := range 9 {
-		large = append(large, fmt.Sprintf(`{"name":"j%d","tasks":[{"name":"t","driver":"shell","command":"%s"}]}`, i, strings.Repeat("x", model.MaxSpecBytes-1000)))
+		large = append(large, fmt.Sprintf(`{"name":"j%d","description":"%s","tasks":[{"name":"t","driver":"noop"}]}`, i, strings.Repeat("x", model.MaxSpecBytes-1000)))
 	}
 	many := `{"jobs":[` + strings.Join(large, ",") + `]}`
 	for _, tt := range []struct {

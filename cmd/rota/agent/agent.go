@@ -52,7 +52,7 @@ type Seams struct {
 	// FixedStopAfter lets a simulation imitate a node of version 0.5.0 under an older supervisor, whose stop_after
 	// does not grow with the age of an attempt.
 	FixedStopAfter bool
-	// ItemsDir is where the items of shards are written for their processes; /dev/shm if empty.
+	// ItemsDir is where scripts and the items of shards are written for their processes; /dev/shm if empty.
 	ItemsDir string
 	// Format is the log format that the node announces; model.Format if zero.
 	Format int

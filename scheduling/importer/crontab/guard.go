@@ -4,11 +4,11 @@ import (
 	"path"
 	"slices"
 	"strconv"
-	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 // A line such as "test -x prog && prog" does nothing if its test is false. Cron ignores exit codes, but for rota that
@@ -30,7 +30,7 @@ func withGuardExit(shell, command string) (string, bool) {
 	if !slices.Contains([]string{"sh", "dash", "bash"}, path.Base(shell)) || !startsWithTest().MatchString(command) {
 		return command, false
 	}
-	file, err := syntax.NewParser().Parse(strings.NewReader(command), "")
+	file, err := script.Parse(command, syntax.LangBash)
 	if err != nil || len(file.Stmts) != 1 || file.Stmts[0].Background {
 		return command, false
 	}

@@ -31,7 +31,7 @@ const (
 	inOrder = `Tasks run at the same time unless they have depends_on, so give each task that must wait depends_on = ["NAME", …] with the tasks before it.`
 	// importNomad follows the advice about the outermost blocks of a Nomad job.
 	importNomad = ` "rota import nomad FILE" converts a whole Nomad job.`
-	useScript   = `Write driver = "shell" and the script in command, as in command = "pg_dump app > app.sql". Begin a script of several commands with set -e.`
+	useScript   = `Write driver = "shell" and the script in command, as in command = "pg_dump app > app.sql".`
 )
 
 var structureAdvice = []advice{
@@ -70,10 +70,10 @@ var structureAdvice = []advice{
 var commandAdvice = []advice{
 	{"task", "run script bash_command sh bash inline", useScript},
 	{"task", "python python_callable", `Write driver = "shell" and the script in command, as a heredoc whose first line is #!/usr/bin/env python3. Pass values to it in env.`},
-	{"job task", "before_script exec_start_pre pre", `Put these commands at the start of the script in command, after set -e, and use driver = "shell".`},
+	{"job task", "before_script exec_start_pre pre", `Put these commands at the start of the script in command, and use driver = "shell".`},
 	{"job task", "after_script exec_start_post exec_stop_post", `Put these commands into another task with depends_on = ["NAME"]. ` +
 		`Add run_if = "all_done", run_if_stopped = true and a timeout if it must also run after a failure.`},
-	{"job task", "environment_file env_file env_from", `Write the values in env. Or use driver = "shell", and begin the script with: set -ae; . /PATH/OF/FILE`},
+	{"job task", "environment_file env_file env_from", `Write the values in env. Or use driver = "shell", and begin the script with: set -a; . /PATH/OF/FILE`},
 	{"task", "uses", `rota has no actions. Run a program with command, a container with driver = "podman", or another job with driver = "job".`},
 	{"job task", "secret secrets vault credentials", `Store the value with "rota secret put NAME", and pass it to a task with env = { TOKEN = secret("NAME") }.`},
 	{"task", "template artifact", `Use a file block for a small text file, as in file "app.conf" { content = "…" }, and let the command fetch other files. ` +

@@ -37,7 +37,7 @@ func jobAttributes() []*Entry {
 		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or that of the upstream schedules"),
 		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
-		attr("shell", String, `"/bin/bash"`, "The default shell of the job's tasks."),
+		attr("shell", String, `"/bin/sh -eu"`, "The default shell of the job's scripts that have no #! line."),
 		attr("workspace", Bool, `true`, "The tasks of a run share a directory, and run on one node.").byDefault("false").elsewhere("ephemeral_disk"),
 		attr("copy_output", Bool, `false`, "Whether the output of the tasks is copied to another server.").byDefault("true"),
 		attr("output_from", String, `"main"`, "The task whose output is returned to a calling job.").names("task").elsewhere("outputs"),

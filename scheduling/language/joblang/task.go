@@ -80,7 +80,10 @@ func resourceAttributes() []*Entry {
 func driverAttributes() []*Entry {
 	return slices.Concat(
 		onPage("tasks.md",
-			attr("shell", String, `"/bin/bash"`, "The program that runs the script.").byDefault(`the job's, that of the script's #! line, or "/bin/sh"`).elsewhere("interpreter"),
+			attr("shell", String, `"/bin/sh -eu"`, "The program that runs the script, and its options.").
+				byDefault(`that of the script's #! line, the job's, or "bash -euo pipefail"`).elsewhere("interpreter"),
+			attr("script_references", String, `"quoted"`, `How references reach a script. rota export writes "pasted" for a stored job whose values become code.`).
+				byDefault(`"quoted"`),
 		),
 		onPage("drivers.md",
 			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required(),

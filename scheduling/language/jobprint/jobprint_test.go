@@ -180,7 +180,7 @@ func FuzzTextStaysText(f *testing.F) {
 			Params: []model.Param{{Name: "p", Default: &s}},
 			Files:  []model.File{{Name: "f", Content: s}},
 			Tasks: []model.Task{{
-				Name: "t", Driver: model.DriverShell, Command: "x" + model.EscapeText(s+" ") + "${run.id}" + model.EscapeText(s),
+				Name: "t", Driver: model.DriverExec, Command: "x", Args: []string{"x" + model.EscapeText(s+" ") + "${run.id}" + model.EscapeText(s)},
 				Env: map[string]string{"A": model.EscapeText(s)},
 			}},
 			Notify: []model.Notify{{Kind: model.NotifyExec, On: []string{"failure"}, Command: "x", Args: []string{s}, Env: map[string]string{"A": model.EscapeSecrets(s)}}},

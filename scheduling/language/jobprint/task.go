@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
 )
@@ -44,6 +43,9 @@ func (p *printer) work(t *model.Task, refs syntax) {
 		if a.Name == "routing" && t.Shards.ForEachExecutor() {
 			value = model.RoutingBroadcast
 		}
+		if a.Name == "shell" && t.HasDefaultShell() {
+			continue
+		}
 		switch value := value.(type) {
 		case string:
 			p.template(a.Name, value, form)
@@ -53,8 +55,8 @@ func (p *printer) work(t *model.Task, refs syntax) {
 			p.table(a.Name, value, form)
 		}
 	}
-	if !p.draft && t.DriverKind().Shell && t.Shell == "" && input.Shebang(t.Command) != nil {
-		p.Set("shell", `""`) // The stored job ignores its #! line.
+	if t.ScriptReferences != model.ReferencesQuoted {
+		p.Text("script_references", t.ScriptReferences)
 	}
 	p.template("command", t.Command, refs)
 	p.templates("args", t.Args, refs)

@@ -111,7 +111,7 @@ func TestComputedValuesOfAnOperatorStayData(t *testing.T) {
 		{"command = trimprefix(params.text, \"x\")", "x/sbin/reboot", true},
 		{"command = \"/bin/ls\"\nargs = [trimprefix(params.text, \"x\")]", "x--output=/etc/passwd", true},
 		{"command = \"/bin/ls\"\nargs = split(\",\", params.text)", "a,--output=/etc/passwd", true},
-		{"driver = \"shell\"\ncommand = params.text == \"\" ? \"true\" : \"false\"", "x; reboot", false},
+		{"driver = \"shell\"\ncommand = \"echo ${params.text == \"\" ? \"true\" : \"false\"}\"", "x; reboot", false},
 		{"driver = \"shell\"\ncommand = \"echo ${length(params.text)}\"", "x; reboot", false},
 		{"command = \"/bin/env\"\nenv = { TEXT = lower(params.text) }", "x; reboot", false},
 	} {

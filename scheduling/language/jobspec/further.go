@@ -33,7 +33,7 @@ func parseDespiteHabits(s section, parsed *hcl.File, diags hcl.Diagnostics) (*hc
 		for _, at := range found {
 			s.src.Bytes[at[0]+2], s.src.Bytes[at[1]-2] = ' ', ' '
 			own = append(own, errorAt(rangeAt(s.src, at[0], 3), "Double braces",
-				`An expression in a string has single braces, as in "${run.id}". In a script, read a parameter as "$ROTA_PARAM_NAME" instead, and pass other values in env.`))
+				`An expression in a string has single braces, as in "${run.id}".`))
 		}
 		parsed, rest = Parse(s.src)
 	}

@@ -123,7 +123,7 @@ func TestLimits(t *testing.T) {
 	for i := range MaxJobs + 1 {
 		jobs.WriteString(noop(fmt.Sprintf("j%d", i)))
 	}
-	long := strings.Repeat("x", 1<<20)
+	long := strings.Repeat("x", 1<<16)
 	var total []Source
 	for i := range MaxTotalBytes/MaxSourceBytes + 1 {
 		total = append(total, Source{Name: fmt.Sprint(i), Bytes: make([]byte, MaxSourceBytes)})
@@ -137,7 +137,7 @@ func TestLimits(t *testing.T) {
 		"tokens": {[]Source{{Name: "x", Bytes: []byte("a=" + strings.Repeat("[,", maxTokens))}}, "File too large"},
 		"total":  {total, "Files too large"},
 		"files":  {make([]Source, MaxFiles+1), "Too many files"},
-		"job":    {[]Source{wrap(`"` + long + `"`)}, "Job too large"},
+		"job":    {[]Source{wrap(strings.Repeat(`"`+long+`", `, 16))}, "Job too large"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			content, diags := Decode(c.sources, Options{})

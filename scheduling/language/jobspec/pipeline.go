@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -92,7 +93,7 @@ func (j *jobBlock) inherit(f *taskBlock, task *model.Task) {
 	if task.NoOutputCopy = j.noOutputCopy && task.StoresOutput(); f.has("copy_output") {
 		task.NoOutputCopy = !f.flag("copy_output")
 	}
-	if task.DriverKind().Shell {
+	if task.DriverKind().Shell && input.Shebang(task.Command) == nil {
 		task.Shell = cmp.Or(task.Shell, j.taskShell)
 	}
 	if task.DriverKind().Process && len(j.taskEnv) > 0 && j.env.charge(len(j.taskEnv)*nodeCost, f.header) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/lint"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -15,6 +16,7 @@ var refusals = []func(*model.JobSpec) []*model.FieldError{
 	(*model.JobSpec).CheckRequiredChoices,
 	lint.Refusals,
 	cronspec.CheckShadowed,
+	script.Refusals,
 }
 
 // Refusals returns the reasons why a job cannot be applied, unless the cluster already has exactly that job. The job

@@ -17,7 +17,7 @@ func numberedLines(n int, format string) string {
 func TestSelectionsInALoopTakeLinearTime(t *testing.T) {
 	for _, call := range []string{`lookup(local.m, k, "")`, `lookup(local.m, i, run.id)`, `element(local.keys, i + 1)`, `length(local.m)`} {
 		checkLinear(t, 1000, func(n int) string {
-			return "locals {\nm = {\n" + numberedLines(n, `h%d = "x"`) + "}\nkeys = keys(local.m)\nall = [for i, k in local.keys : " + call + "]\n}\n" + jobWithScript("tostring(local.all[0])")
+			return "locals {\nm = {\n" + numberedLines(n, `h%d = "x"`) + "}\nkeys = keys(local.m)\nall = [for i, k in local.keys : " + call + "]\n}\n" + jobWithScript(`"echo ${local.all[0]}"`)
 		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -75,7 +76,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.RunIfStopped, list.When, list.NoWorkspace = task.RunIfStopped, task.When, task.NoWorkspace
 	list.NoRunIfStopped, task.NoRunIfStopped = task.NoRunIfStopped, false
 	list.Files = task.Files
-	if list.DriverKind().Shell {
+	if list.DriverKind().Shell && input.Shebang(list.Command) == nil {
 		list.Shell = cmp.Or(task.Shell, j.taskShell)
 	}
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
@@ -89,7 +90,6 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 		delete(list.Env, "PATH")
 	}
 	list.Dir = f.dirOfList(task)
-	j.followShebang(f, list)
 	task.DependsOn, task.RunIf, task.When = []string{list.Name}, "", ""
 	task.Shards.ItemsFrom, task.Shards.ItemsFormat = list.Name, cmp.Or(task.Shards.ItemsFormat, model.ItemsAuto)
 	j.spec.Tasks = append(j.spec.Tasks, *list)

@@ -47,7 +47,6 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	if f.list != nil {
 		j.addListTask(f, &task)
 	}
-	j.followShebang(f, &task)
 	j.spec.Tasks = append(j.spec.Tasks, task)
 	j.tasks = append(j.tasks, f)
 }
@@ -92,7 +91,7 @@ func (f *taskBlock) attributes(name string) model.Task {
 	if f.failed["idle_timeout"] {
 		f.fail("on_idle") // it is not missing
 	}
-	task.Strategy = f.word("placement")
+	task.Strategy, task.ScriptReferences = f.word("placement"), f.word("script_references")
 	return task
 }
 

@@ -2,10 +2,8 @@ package lint
 
 import (
 	"path"
-	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -23,19 +21,13 @@ func (c *taskCheck) checkCommands() {
 	if !c.task.DriverKind().Process {
 		return
 	}
-	text := scriptOf(c.task)
-	code := unquoted(withoutReferences(text))
-	for _, warning := range slices.Concat(scriptWarnings(c.spec, c.task, code), loginWarnings(c.task, code)) {
+	for _, warning := range scriptWarnings(c.task) {
 		c.reportf("", "%s", warning)
 	}
-	if text != "" {
-		c.checkInlineScript(text)
+	if c.task.ScriptReferences == model.ReferencesPasted {
+		c.reportf("script_references", "the value of a reference becomes code in this script: remove script_references, so that each is one value")
 	}
-	for _, file := range c.task.Files {
-		if words := input.Shebang(file.Content); words != nil && strings.Contains(c.task.Command, file.Name) {
-			c.checkScript(&script{shell: words[0], attribute: "command", code: file.Content, options: words[1:], hasShebang: true, isFile: true})
-		}
-	}
+	c.checkOwnScript()
 	if line := c.task.Command + " " + strings.Join(c.task.Args, " "); strings.Contains(line, "%") {
 		if found := specifier().FindStringSubmatch(line); found != nil && !formatUser().MatchString(line) {
 			c.reportf("", "rota does not replace the %s of systemd: write ${node.name} for the host, or ${params.NAME} for an instance", found[1])

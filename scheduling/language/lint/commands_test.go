@@ -3,11 +3,8 @@ package lint
 import (
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
-
-	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -84,86 +81,74 @@ func TestArgumentsThatNeedAShell(t *testing.T) {
 }
 
 func TestScripts(t *testing.T) {
-	const bash = "/bin/bash"
+	const sh, bash = "/bin/sh", "/bin/bash"
 	for _, c := range []struct{ shell, script, want string }{
-		{"", "source /etc/profile && load", "line 1 of the script uses source, which /bin/sh lacks"},
-		{"", "true\nif [[ -s a ]]; then load; fi", "line 2 of the script uses [["},
-		{"", `[ "$a" == b ] && load`, "== in a test"},
-		{"", "load &> log", "&>"},
-		{"", "for i in {1..3}; do load $i; done", "{1..3}"},
-		{"", "rm -f /tmp/a.{log,tmp}", "{log,tmp}"},
-		{"", "sleep $((RANDOM % 60)) $RANDOM", "$RANDOM"},
-		{"", "a=(1 2)", "arrays"},
-		{"", "echo $${a:0:3}", "slicing"},
-		{"", "set -euo pipefail; load", "pipefail"},
+		{sh, "source /etc/profile && load", "line 1 of the script uses source, which /bin/sh lacks"},
+		{sh, "true\nif [[ -s a ]]; then load; fi", "line 2 of the script uses [["},
+		{sh, `[ "$a" == b ] && load`, "== in a test"},
+		{sh, "load &> log", "&>"},
+		{sh, "for i in {1..3}; do load $i; done", "{1..3}"},
+		{sh, "rm -f /tmp/a.{log,tmp}", "{log,tmp}"},
+		{sh, "sleep $((RANDOM % 60)) $RANDOM", "$RANDOM"},
+		{sh, "a=(1 2)", "arrays"},
+		{sh, "echo $${a:0:3}", "slicing"},
+		{sh, "set -euo pipefail; load", "pipefail"},
 		{"dash", "(( 1 > 2 )) || load", "(("},
 		{bash, "source /etc/profile && [[ -s a ]]", ""},
-		{"", "echo 'source [[ a ]]' \"{a,b}\" # source\ncat <<E\n[[ x ]]\nE", ""},
-		{"", `find . -exec rm {} \;`, ""},
+		{sh, "echo 'source [[ a ]]' \"{a,b}\" # source\ncat <<E\n[[ x ]]\nE", ""},
+		{sh, `find . -exec rm {} \;`, ""},
 		{"python3", "print(a | gzip)\nprint([[1]])", ""},
 
-		{"", "pg_dump app | gzip > app.gz", `the pipe into gzip on line 1 of the script succeeds even if the command before it fails: set shell = "/bin/bash", and add`},
+		{sh, "pg_dump app | gzip > app.gz", `the pipe into gzip on line 1 of the script succeeds even if the command before it fails: remove shell from the task and the job, and add`},
 		{bash, "set -e\ntar c /a | /usr/bin/zstd > a", `fails: add "set -o pipefail"`},
 		{bash, "set -eo pipefail\npg_dump app | gzip > app.gz", ""},
-		{"", "echo 'select 1' | psql", ""},
-		{"", "ls | wc -l", ""},
+		{sh, "echo 'select 1' | psql", ""},
+		{sh, "ls | wc -l", ""},
 
-		{"", "cd /srv/app\nrm -rf cache", "after line 1 (cd /srv/app) has failed"},
-		{"", "set -eu\ncd /srv/app\nrm -rf cache", ""},
-		{"", "set +e\ncd /srv/app\nrm -rf cache", ""},
-		{"", "echo start\nexport A=1\nB=2\ncd /a || exit\nload", ""},
-		{"", "load\ncode=$?\nexit $code", ""},
-		{"", "cd /srv/cache; rm -rf ./*", "after line 1 (cd /srv/cache)"},
-		{"", "cd /srv/cache\nset -e\nrm -rf ./*", "after line 1"},
-		{"", "for d in a b; do dump $d; done", "(dump $d)"},
-		{"", "if [ -e a ]; then load; else skip; fi", ""},
-		{"", "load; exit", ""},
-		{"", "load %H %i", "%H of systemd"},
-		{"", "git log -1 --format %H", ""},
-		{"", `touch "b-$(date -d "1 day ago" '+\%Y').tgz"`, "write % alone"},
-		{"", `touch "b-$(date -d "1 day ago" +\%Y).tgz"`, ""},
-		{"", "load > $WORKSPACE/a", "workspace = true"},
-		{"", "load > $ROTA_WORKSPACE/a", "workspace = true"},
-		{"", "load > $ROTA_OUTPUT", "tasks.NAME.output"},
-		{"", "load > dumps/%H-shop.sql", "${node.name}"},
-		{"", "load $day", "write $ROTA_PARAM_DAY"},
-		{"", "load $DAY", "write $ROTA_PARAM_DAY"},
-		{"", "load $TARGET $HOME $PWD $lower", "$TARGET is not set"},
-		{"", "ls | while read -r NAME; do echo $NAME; done", ""},
-		{"", "set -e; : $${MODE:=full}; for X in a; do load $X $MODE $HOME $TMPDIR; done", ""},
-		{"", "export $(cat .env) && load $TARGET", ""},
-		{"", "main() { push; echo done; }\nmain", "(push)"},
-		{"", "main() { push; echo done; }\nset -e\nmain", ""},
-		{"", "ls | while read h; do push $h; done", "(push $h)"},
-		{"", "cd /srv && push\necho done", "(push)"},
-		{"", "{ push; echo done; } 2>&1", "(push)"},
-		{"", "d=$(push)\necho $d", "(d=$(push))"},
-		{"", "d=$(date)\n. /etc/profile\n[ -e a ] && exit 0\nload || { cleanup; exit 1; }", ""},
-		{"", "set -e\nexec 9<$0\nflock -n 9\nload", `set overlap = "forbid"`},
-		{"", "backup &", "remove the &"},
-		{"", "backup & wait", ""},
-		{"", "echo $(DB_NAME)", "write $DB_NAME"},
-		{"", "deploy $BUILD_NUMBER", "$BUILD_NUMBER is not set"},
-		{"", ". /etc/build.env && deploy $BUILD_NUMBER", ""},
-		{bash, `[[ $${BASH_SOURCE[0]} != "$0" ]] || main ${run.id}`, "$BASH_SOURCE is empty"},
-		{"", `cd "$(dirname "$0")" && load`, "the directory of $0"},
-		{"", "set -e #!/bin/sh -e\ndump | gzip", "name /bin/bash in the #! line"},
-		{"", "#!/bin/sh -\nload", ""},
-		{"", "#!/usr/bin/env python3\nprint('${run.id}')", "#!/usr/bin/env python3 has no effect, and /bin/sh runs the script: remove the references"},
+		{sh, "cd /srv/app\nrm -rf cache", "after line 1 (cd /srv/app) has failed"},
+		{sh, "set -eu\ncd /srv/app\nrm -rf cache", ""},
+		{sh, "set +e\ncd /srv/app\nrm -rf cache", ""},
+		{sh, "echo start\nexport A=1\nB=2\ncd /a || exit\nload", ""},
+		{sh, "load\ncode=$?\nexit $code", ""},
+		{sh, "cd /srv/cache; rm -rf ./*", "after line 1 (cd /srv/cache)"},
+		{sh, "cd /srv/cache\nset -e\nrm -rf ./*", "after line 1"},
+		{sh, "for d in a b; do dump $d; done", "(dump $d)"},
+		{sh, "if [ -e a ]; then load; else skip; fi", ""},
+		{sh, "load; exit", ""},
+		{sh, "load %H %i", "%H of systemd"},
+		{sh, "git log -1 --format %H", ""},
+		{sh, `touch "b-$(date -d "1 day ago" '+\%Y').tgz"`, "write % alone"},
+		{sh, `touch "b-$(date -d "1 day ago" +\%Y).tgz"`, ""},
+		{sh, "load > $ROTA_WORKSPACE/a", "$ROTA_WORKSPACE is not set"},
+		{sh, "load > dumps/%H-shop.sql", "${node.name}"},
+		{sh, "load $TARGET $HOME $PWD $lower", "$TARGET is not set"},
+		{sh, "ls | while read -r NAME; do echo $NAME; done", ""},
+		{sh, "set -e; : $${MODE:=full}; for X in a; do load $X $MODE $HOME $TMPDIR; done", ""},
+		{sh, "export $(cat .env) && load $TARGET", ""},
+		{sh, "main() { push; echo done; }\nmain", "(push)"},
+		{sh, "main() { push; echo done; }\nset -e\nmain", ""},
+		{sh, "ls | while read h; do push $h; done", "(push $h)"},
+		{sh, "cd /srv && push\necho done", "(push)"},
+		{sh, "{ push; echo done; } 2>&1", "(push)"},
+		{sh, "d=$(push)\necho $d", "(d=$(push))"},
+		{sh, "d=$(date)\n. /etc/profile\n[ -e a ] && exit 0\nload || { cleanup; exit 1; }", ""},
+		{sh, "deploy $BUILD_NUMBER", "$BUILD_NUMBER is not set"},
+		{sh, ". /etc/build.env && deploy $BUILD_NUMBER", ""},
+		{sh, `cd "$(dirname "$0")" && load`, "its own copy"},
+		{sh, "#!/bin/sh -\nload", ""},
 
-		{"", `load "$ROTA_PARAM_DAYS"`, "$ROTA_PARAM_DAYS is not set, so the script reads an empty value: write $ROTA_PARAM_DAY"},
-		{"", `load "$ROTA_PARAM_CUSTOMER"`, `declare param "customer" {}`},
-		{"", `load "$${ROTA_DATE}"`, "$ROTA_RUN_TIME"},
-		{"", `load "$ROTA_SHARD_ITEM"`, "shards block"},
-		{"", `load "$NOMAD_META_day"`, "$ROTA_PARAM_NAME"},
-		{"", `echo a=b >> "$GITHUB_OUTPUT"`, "tasks.NAME.output"},
-		{"", `load "$ROTA_PARAM_DAY" "$ROTA_RUN_ID" "$${ROTA_MODE:-full}" '$ROTA_X'`, ""},
-		{"", `ROTA_ADDR=a; rota runs "$ROTA_ADDR"`, ""},
+		{sh, `load "$ROTA_PARAM_DAYS"`, "$ROTA_PARAM_DAYS is not set"},
+		{sh, `load "$ROTA_PARAM_CUSTOMER"`, "$ROTA_PARAM_CUSTOMER is not set"},
+		{sh, `load "$ROTA_SHARD_ITEM"`, "$ROTA_SHARD_ITEM is not set"},
+		{sh, `echo a=b >> "$GITHUB_OUTPUT"`, "$GITHUB_OUTPUT is not set"},
+		{sh, `load "$ROTA_PARAM_DAY" "$ROTA_RUN_ID" "$${ROTA_MODE:-full}" '$ROTA_X'`, ""},
+		{sh, `ROTA_ADDR=a; rota runs "$ROTA_ADDR"`, ""},
 
-		{"", "if true; then load", "line 1 of the script is not valid"},
-		{"", "#!/bin/bash -e\nload", "the line #!/bin/bash -e has no effect, and /bin/sh runs the script"},
-		{bash, "#!/usr/bin/env python3\nprint(1)", "remove shell"},
 		{bash, "#!/usr/bin/env bash\nload", ""},
+		{sh, "load $day", "$day is not set"},
+		{"", "#!/bin/sh\nset -e\nflock -n $0 load", `set overlap = "forbid"`},
+		{"", "#!/bin/bash\ncd /srv\nload", "after line 2"},
+		{"", "source a\ndump $TARGET | gzip\nload", ""},
 	} {
 		expectFinding(t, model.Task{Driver: model.DriverShell, Shell: c.shell, Command: c.script}, c.want)
 	}
@@ -185,32 +170,6 @@ func TestExpansionsInEnv(t *testing.T) {
 		"echo $ROTA_JOB":    "",
 	} {
 		expectFinding(t, model.Task{Command: "load", Env: map[string]string{"A": value}}, want)
-	}
-}
-
-// The parser of scripts has no limit of its own, and would take hundreds of megabytes of stack.
-func TestDeepScriptsAreNotParsed(t *testing.T) {
-	for _, opening := range []string{"( ", "$(", "{ ", "$(("} {
-		if _, err := parse(strings.Repeat(opening, 30_000), 0); err != errTooDeep { //nolint:errorlint // it is returned as it is
-			t.Errorf("%q: %v", opening, err)
-		}
-	}
-}
-
-func TestVariablesAreThoseOfTheExecutor(t *testing.T) {
-	var set []string
-	for _, file := range []string{"environment.go", "itemfiles.go", "workspace.go", "proc/types.go"} {
-		source, err := os.ReadFile("../../executor/" + file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, match := range regexp.MustCompile(`"(ROTA_\w+)"`).FindAllSubmatch(source, -1) {
-			set = append(set, string(match[1]))
-		}
-	}
-	slices.Sort(set)
-	if diff := cmp.Diff(slices.Compact(set), slices.Sorted(strings.FieldsSeq(commonVariables+" "+shardVariables+" "+workspaceVariable))); diff != "" {
-		t.Errorf("(-executor +lint):\n%s", diff)
 	}
 }
 
@@ -236,7 +195,7 @@ func TestInheritedVariablesAreThoseOfTheExecutor(t *testing.T) {
 		t.Fatal("the executor has no list of inherited variables")
 	}
 	for _, name := range names {
-		if !oneOf(string(name), otherVariables) {
+		if !oneOf(string(name), inheritedVariables) {
 			t.Errorf("a process inherits %s, but a script that reads it gets a warning", name)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 // Lists of commands, separated by spaces.
@@ -17,8 +19,8 @@ const (
 )
 
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.
-func (c *taskCheck) checkPipes(s *script) {
-	if slices.Contains(slices.Concat(s.options, s.settings), "pipefail") || strings.Contains(s.code, "PIPESTATUS") {
+func (c *taskCheck) checkPipes(s *shellScript) {
+	if s.mentions(0, "pipefail") || strings.Contains(s.code, "PIPESTATUS") {
 		return
 	}
 	var pipe *syntax.BinaryCmd
@@ -52,14 +54,18 @@ func mayFail(stmt *syntax.Stmt) bool {
 
 // checkIgnoredFailures reports a script that continues after a command has failed. It does not report a script that
 // handles failures in any way.
-func (c *taskCheck) checkIgnoredFailures(s *script) {
-	if slices.ContainsFunc(s.options, mentionsErrexit) || strings.Contains(s.code, "$?") || strings.Contains(s.code, " ERR") {
+func (c *taskCheck) checkIgnoredFailures(s *shellScript) {
+	if hasOption(s.options, 'e', "errexit") || strings.Contains(s.code, "$?") || strings.Contains(s.code, " ERR") {
 		return
 	}
-	stmt, done := firstUnchecked(s.file.Stmts, true)
+	stmt := firstUnchecked(s.file.Stmts, true)
+	if s.mentions('e', "errexit") {
+		decided := slices.IndexFunc(s.file.Stmts, func(top *syntax.Stmt) bool { return commandOf(top.Cmd) == "set" })
+		stmt = firstUnchecked(s.file.Stmts[:max(decided, 0)], false)
+	}
 	for _, top := range s.file.Stmts {
-		if function, ok := top.Cmd.(*syntax.FuncDecl); ok && !done {
-			stmt, done = firstUnchecked([]*syntax.Stmt{function.Body}, true)
+		if function, ok := top.Cmd.(*syntax.FuncDecl); ok && stmt == nil && !s.mentions('e', "errexit") {
+			stmt = firstUnchecked([]*syntax.Stmt{function.Body}, true)
 		}
 	}
 	if stmt != nil {
@@ -70,27 +76,24 @@ func (c *taskCheck) checkIgnoredFailures(s *script) {
 }
 
 // firstUnchecked returns the first statement whose failure has no effect. lastCounts is true if the result of the last
-// statement is that of the script. done is true if the search ends here, which it also does at "set -e" and "set +e".
-func firstUnchecked(stmts []*syntax.Stmt, lastCounts bool) (_ *syntax.Stmt, done bool) {
+// statement is that of the script.
+func firstUnchecked(stmts []*syntax.Stmt, lastCounts bool) *syntax.Stmt {
 	for i, stmt := range stmts {
-		counts := lastCounts && (i == len(stmts)-1 || isBareExit(stmts[i+1]))
-		if setsErrexit(stmt) {
-			return nil, true
-		}
+		counts := lastCounts && (i == len(stmts)-1 || slices.Equal(script.Words(stmts[i+1].Cmd), []string{"exit"}))
 		if stmt.Background || stmt.Negated {
 			continue
 		}
 		bodies, isLoop := bodiesOf(stmt.Cmd)
 		for _, body := range bodies {
-			if found, done := firstUnchecked(body, counts && !isLoop); done {
-				return found, true
+			if found := firstUnchecked(body, counts && !isLoop); found != nil {
+				return found
 			}
 		}
 		if !counts && isUnchecked(stmt) {
-			return stmt, true
+			return stmt
 		}
 	}
-	return nil, false
+	return nil
 }
 
 // bodiesOf returns the lists of statements inside a command whose results nothing tests.
@@ -118,29 +121,6 @@ func bodiesOf(command syntax.Command) (bodies [][]*syntax.Stmt, isLoop bool) {
 		}
 	}
 	return bodies, false
-}
-
-func isBareExit(stmt *syntax.Stmt) bool { return slices.Equal(wordsOf(stmt.Cmd), []string{"exit"}) }
-
-func setsErrexit(stmt *syntax.Stmt) bool {
-	if list, ok := stmt.Cmd.(*syntax.BinaryCmd); ok {
-		stmt = list.X
-	}
-	return commandOf(stmt.Cmd) == "set" && slices.ContainsFunc(wordsOf(stmt.Cmd), mentionsErrexit)
-}
-
-// checkBackground reports a script that ends while a command that it has started is still running.
-func (c *taskCheck) checkBackground(s *script) {
-	stmts := s.file.Stmts
-	if len(stmts) > 0 && stmts[len(stmts)-1].Background && !strings.Contains(s.code, "wait") {
-		c.reportf(s.attribute, "the script succeeds as soon as it has started its last command with &, and rota then kills that command: remove the &")
-	}
-}
-
-// mentionsErrexit reports whether an option of a shell turns errexit on or off.
-func mentionsErrexit(option string) bool {
-	isLetters := len(option) > 1 && (option[0] == '-' || option[0] == '+') && option[1] != '-'
-	return option == "errexit" || isLetters && strings.Contains(option, "e")
 }
 
 // isUnchecked reports whether a statement is a command or a pipe that can fail.

@@ -1,44 +1,13 @@
 package lint
 
 import (
-	"errors"
-	"io"
-	"runtime"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
-
-const (
-	// maxScriptBytes is the size of the largest script that is checked. Linux accepts no longer argument.
-	maxScriptBytes = 128 << 10
-	// maxParserFrames bounds the depth of the stack while a script is parsed.
-	maxParserFrames = 2000
-	// readSize is how much text the parser gets between two checks of its depth.
-	readSize = 256
-)
-
-var errTooDeep = errors.New("the script is nested too deeply")
-
-// shallowReader gives a text to the shell parser, and fails once the parser has recursed too deeply. The parser has no
-// such limit, and servers check the scripts of any client.
-type shallowReader struct{ text *strings.Reader }
-
-func newShallowReader(text string) io.Reader { return shallowReader{strings.NewReader(text)} }
-
-func (r shallowReader) Read(p []byte) (int, error) {
-	var frame [1]uintptr
-	if r.text.Len() > readSize && runtime.Callers(maxParserFrames, frame[:]) > 0 {
-		return 0, errTooDeep
-	}
-	return r.text.Read(p[:min(len(p), readSize)])
-}
-
-func parse(code string, language syntax.LangVariant) (*syntax.File, error) {
-	return syntax.NewParser(syntax.Variant(language)).Parse(newShallowReader(code), "")
-}
 
 // sourceOf returns the text of a node.
 func sourceOf(code string, node syntax.Node) string {
@@ -51,17 +20,6 @@ func variableOf(p *syntax.ParamExp) string {
 		return ""
 	}
 	return p.Param.Value
-}
-
-// wordsOf returns the words of a simple command, with "" for each word that is not a plain literal. It returns nil for
-// any other node.
-func wordsOf(node syntax.Node) (words []string) {
-	if call, ok := node.(*syntax.CallExpr); ok {
-		for _, arg := range call.Args {
-			words = append(words, arg.Lit())
-		}
-	}
-	return words
 }
 
 // commandOf returns the name of the program that a simple command runs, or "".
@@ -78,10 +36,7 @@ var escaped = lazyregexp.New(`(?s)\\.`)
 // unquoted returns a script without its quoted text, comments and here-documents. If the script cannot be parsed,
 // perhaps because of the very characters that the caller looks for, it returns the whole script.
 func unquoted(code string) string {
-	if code == "" || len(code) > maxScriptBytes {
-		return ""
-	}
-	file, err := syntax.NewParser(syntax.KeepComments(true)).Parse(newShallowReader(code), "")
+	file, err := script.Parse(code, syntax.LangBash)
 	if err != nil {
 		return code
 	}

@@ -83,7 +83,7 @@ func (c *taskCheck) refuseCommand() {
 	if !driver.Process {
 		return
 	}
-	script := scriptOf(t)
+	script, _ := t.Script()
 	if !driver.Script {
 		if problem := programProblem(withoutReferences(t.Command), c.useShell()); problem != "" {
 			c.reportf("command", "%s", problem)

@@ -11,99 +11,95 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
-// A script is a parsed shell script of a task.
-type script struct {
+// A shellScript is a parsed script of a task.
+type shellScript struct {
 	// shell is the program that reads the script, and attribute the attribute that holds it.
 	shell, attribute string
 	code             string
 	file             *syntax.File
 	// options holds the arguments of the shell, and settings those of the script's set commands.
 	options, settings []string
-	// hasShebang is true if the script was written with a #! line, and isFile if it runs as a file.
-	hasShebang, isFile bool
 }
 
-// checkInlineScript checks a script that is an argument of its shell.
-func (c *taskCheck) checkInlineScript(text string) {
-	argv := c.task.Argv()
-	s := &script{shell: argv[0], attribute: "args", code: withoutReferences(text), options: argv[1 : 1+slices.Index(argv[1:], text)]}
-	if c.task.DriverKind().Shell {
-		first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-		s.attribute, s.hasShebang = "command", strings.Contains(first, "#!")
-	}
-	if model.IsShell(s.shell) && !c.checkShebang(s) {
+// checkOwnScript checks the script of a task, and the scripts among its files that it starts.
+func (c *taskCheck) checkOwnScript() {
+	task := *c.task
+	task.Shell = task.AppliedShell()
+	if text, interpreter := task.Script(); text != "" && task.Shell != model.DefaultShell {
+		s := &shellScript{shell: interpreter[0], attribute: "args", code: withoutReferences(text), options: interpreter[1:]}
+		if c.task.DriverKind().Shell {
+			s.attribute = "command"
+		}
 		c.checkScript(s)
 	}
+	for _, file := range c.task.Files {
+		if words := input.Shebang(file.Content); words != nil && strings.Contains(c.task.Command, file.Name) {
+			c.checkScript(&shellScript{shell: words[0], attribute: "command", code: file.Content, options: words[1:]})
+		}
+	}
+	if c.task.DriverKind().Shell && strings.Contains(c.task.Command, "$") {
+		if found := ownPath().FindStringSubmatch(c.task.Command); found != nil {
+			c.reportf("command", "each attempt has its own copy of the script, so %s on its path does not reach other attempts or files: "+
+				`set overlap = "forbid" instead of a lock, and dir instead of the script's directory`, found[1])
+		}
+	}
 }
 
-func (c *taskCheck) checkScript(s *script) {
-	if !model.IsShell(s.shell) || len(s.code) > maxScriptBytes {
+// ownPath matches a lock on the script itself, or a search for files beside it.
+var ownPath = lazyregexp.New(`(flock|dirname)\b[^\n|]*\$\$?\{?(?:0|BASH_SOURCE)`)
+
+// checkScript checks a script whose author has chosen its shell and its options.
+func (c *taskCheck) checkScript(s *shellScript) {
+	if !model.IsShell(s.shell) {
 		return
 	}
 	var err error
-	if s.file, err = parse(s.code, syntax.LangBash); err != nil {
-		if wrong, ok := errors.AsType[syntax.ParseError](err); ok && oneOf(path.Base(s.shell), "sh dash bash") && !strings.Contains(s.code, placeholder) {
-			c.reportf(s.attribute, "line %d of the script is not valid, so the shell stops there: %s", wrong.Pos.Line(), quote(wrong.Text))
-		}
-		return
+	if s.file, err = script.Parse(s.code, syntax.LangBash); err != nil {
+		return // the parser rejects some valid scripts
 	}
 	syntax.Walk(s.file, func(node syntax.Node) bool {
 		if oneOf(commandOf(node), "set setopt") {
-			s.settings = append(s.settings, wordsOf(node)[1:]...)
+			s.settings = append(s.settings, script.Words(node)[1:]...)
 		}
 		return true
 	})
 	c.checkBashFeatures(s)
 	c.checkPipes(s)
 	c.checkIgnoredFailures(s)
-	c.checkBackground(s)
 	c.checkVariables(s)
-	c.checkOwnPath(s)
 }
 
-// checkShebang reports a #! line that has no effect but would change how the script runs. It returns true if it did.
-func (c *taskCheck) checkShebang(s *script) bool {
-	words := input.Shebang(s.code)
-	if len(words) == 0 {
-		return false
-	}
-	if named := path.Base(words[0]); len(words) == 1 && (named == path.Base(s.shell) || named == "sh") {
-		return false
-	}
-	var fix string
-	switch {
-	case c.task.Shell != "":
-		fix = "remove shell from the task and the job, or remove the line"
-	case strings.Contains(s.code, placeholder):
-		fix = "remove the references ${…} from the script, pass their values in env, and read those environment variables in the script"
-	default:
-		fix = `use driver = "shell" in an HCL file, and do not set shell`
-	}
-	line, _, _ := strings.Cut(strings.TrimSpace(s.code), "\n")
-	c.reportf(s.attribute, "the line %s has no effect, and %s runs the script: %s", quote(line), s.shell, fix)
-	return true
+// mentions reports whether the shell's arguments or a set command turn an option on or off.
+func (s *shellScript) mentions(letter rune, name string) bool {
+	return hasOption(slices.Concat(s.options, s.settings), letter, name)
+}
+
+func hasOption(options []string, letter rune, name string) bool {
+	return slices.ContainsFunc(options, func(option string) bool {
+		isLetters := len(option) > 1 && (option[0] == '-' || option[0] == '+') && option[1] != '-'
+		return option == name || isLetters && strings.ContainsRune(option, letter)
+	})
 }
 
 // useBash says how to make bash run the script.
-func (s *script) useBash() string {
+func (s *shellScript) useBash() string {
 	switch {
-	case s.hasShebang:
+	case input.Shebang(s.code) != nil:
 		return "name /bin/bash in the #! line"
-	case s.attribute == "command" && strings.Contains(s.code, "BASH_SOURCE"):
-		return "begin the script with #!/bin/bash"
 	case s.attribute == "command":
-		return `set shell = "/bin/bash"`
+		return "remove shell from the task and the job"
 	}
 	return `set command = "bash"`
 }
 
 // isPOSIX reports whether the shell may lack the extensions of bash. /bin/sh is dash on Debian and Ubuntu.
-func (s *script) isPOSIX() bool { return oneOf(path.Base(s.shell), "sh dash") }
+func (s *shellScript) isPOSIX() bool { return oneOf(path.Base(s.shell), "sh dash") }
 
 // checkBashFeatures reports the first extension of bash in a script for /bin/sh.
-func (c *taskCheck) checkBashFeatures(s *script) {
+func (c *taskCheck) checkBashFeatures(s *shellScript) {
 	if !s.isPOSIX() || c.task.DriverKind().Image { // The sh of BusyBox, which many images have, knows most of them.
 		return
 	}
@@ -118,7 +114,7 @@ func (c *taskCheck) checkBashFeatures(s *script) {
 		return feature == ""
 	})
 	if feature == "" {
-		_, err := parse(s.code, syntax.LangPOSIX)
+		_, err := script.Parse(s.code, syntax.LangPOSIX)
 		if unknown, ok := errors.AsType[syntax.LangError](err); ok {
 			feature, line = strings.ReplaceAll(unknown.Feature, "`", ""), unknown.Pos.Line()
 		}
@@ -169,7 +165,7 @@ func bashFeature(code string, node syntax.Node) string {
 }
 
 func bashCommand(call *syntax.CallExpr) string {
-	words := wordsOf(call)
+	words := script.Words(call)
 	switch {
 	case len(words) == 0:
 		return ""

@@ -224,3 +224,12 @@ job "controls" {
     args           = [literal("*.log"), "-${literal("$HOME")}-${run.id}"]
   }
 }
+
+job "stored-script" {
+  task "t" {
+    driver            = "shell"
+    shell             = "/bin/sh"
+    script_references = "pasted"
+    command           = "echo ${run.id}"
+  }
+}

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -54,6 +56,7 @@ func currentVersion(v *fsm.View, key model.JobKey) *model.JobVersion {
 // back a job as it was read changes nothing. It returns the other jobs as they were sent, and for each job whether it
 // inherits its time zone.
 func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inheritsZone []bool) {
+	isUpgrading := sync.OnceValue(func() bool { return !allNodesSupport(v, model.FeatureScripts) })
 	for i := range jobs {
 		spec, stored := &jobs[i], currentVersion(v, jobs[i].Key())
 		inherits := spec.LacksZone() && v.Settings().CheckFeature(model.FeatureInheritedZones) == nil
@@ -62,6 +65,9 @@ func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inh
 		} else {
 			changed = append(changed, *spec)
 			*spec = *spec.ForStorage()
+			if isUpgrading() {
+				script.Portable(spec)
+			}
 			if stored != nil {
 				inherits = keepImplicit(spec, inherits, stored)
 			}
@@ -69,6 +75,16 @@ func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inh
 		inheritsZone = append(inheritsZone, inherits)
 	}
 	return changed, inheritsZone
+}
+
+// allNodesSupport reports whether the log and every worker have a feature.
+func allNodesSupport(v *fsm.View, feature model.Feature) bool {
+	for node := range v.Nodes() {
+		if !node.Understands(feature.Format()) {
+			return false
+		}
+	}
+	return v.Settings().Supports(feature)
 }
 
 // checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed.

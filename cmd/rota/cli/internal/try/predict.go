@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 // Limits of a prediction.
@@ -147,7 +148,11 @@ func (p *prediction) addShards(task *model.Task, step Step) (err error) {
 
 // addWork adds the step of the current shard, and the steps of the job that it calls.
 func (p *prediction) addWork(task *model.Task, step Step) error {
-	marked, err := task.MapTexts(func(_, text string) (string, error) { return p.markUnknown(task, text) })
+	bound, err := script.Bind(task)
+	if err != nil {
+		return err
+	}
+	marked, err := bound.MapTexts(func(_, text string) (string, error) { return p.markUnknown(task, text) })
 	if err != nil {
 		return err
 	}

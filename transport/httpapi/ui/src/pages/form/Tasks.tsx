@@ -78,6 +78,36 @@ function HandlerFields({ task, change }: TaskProps) {
   );
 }
 
+/** The values of shell that the server derives from the script, as in model.Task.HasDefaultShell. */
+const defaultShells = ["bash -euo pipefail", "#! line"];
+
+function ScriptFields({ task, change }: TaskProps) {
+  // What the user types stays in the field, even if it is the default.
+  const [shell, setShell] = useState(defaultShells.includes(task.shell ?? "") ? "" : task.shell);
+  return (
+    <>
+      <Input
+        label={t("Shell")}
+        name="shell"
+        placeholder={defaultShells[0]}
+        value={shell}
+        onChange={(typed) => {
+          setShell(typed);
+          change({ shell: typed.trim() || undefined });
+        }}
+      />
+      <TaskText
+        script
+        label={t("Script")}
+        name="command"
+        rows={3}
+        value={task.command}
+        onChange={(command) => change({ command, script_references: undefined })}
+      />
+    </>
+  );
+}
+
 function Work({ task, change }: TaskProps) {
   const { http, container } = task;
   const command = { name: "command", value: task.command, onChange: (command: string) => change({ command }) };
@@ -113,7 +143,7 @@ function Work({ task, change }: TaskProps) {
     );
   }
   if (task.handler) return <HandlerFields task={task} change={change} />;
-  if (capabilities(task.driver).script) return <TaskText {...command} script label={t("Script")} rows={3} />;
+  if (capabilities(task.driver).script) return <ScriptFields task={task} change={change} />;
   if (!runsProcess(task)) return <p class="wide muted">{t("The settings of this type of task can only be edited as HCL.")}</p>;
   return (
     <>

@@ -77,6 +77,7 @@ export function driverChange(task: TaskSpec, driver: string, user?: string): Par
     env: process ? task.env : undefined,
     user: process ? (task.user ?? user) : undefined,
     shell: undefined,
+    script_references: undefined,
     http: request ? { url: "" } : undefined,
     handler: handler ? { app: "", name: "" } : undefined,
     shards: task.shards?.per_executor ? undefined : task.shards,

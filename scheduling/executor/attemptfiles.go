@@ -10,9 +10,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 const (
@@ -25,11 +28,11 @@ const (
 	itemsInContainer = "/run/rota/items.json"
 )
 
-// itemFiles keeps the items of each shard in a file while its attempt runs.
+// attemptFiles keeps the script of an attempt, and the items of its shard, in files while it runs.
 //
-// The task may run as any user and may have a private /tmp, so the files are in a directory that all users share.
-// Each file has a random name in a directory that others cannot list, so only the task can find it.
-type itemFiles struct {
+// The task may run as any user and may have a private /tmp, so the files are in a directory that all users share. Each
+// attempt has a subdirectory that others cannot list.
+type attemptFiles struct {
 	// root is the shared directory, and prefix starts the names that belong to this node.
 	root, prefix string
 
@@ -39,27 +42,56 @@ type itemFiles struct {
 	mounted []string
 }
 
-func newItemFiles(root, outputDir string) *itemFiles {
-	return &itemFiles{root: root, prefix: "rota-" + digest(outputDir) + "-", dirs: map[string]string{}}
+func newAttemptFiles(root, outputDir string) *attemptFiles {
+	return &attemptFiles{root: root, prefix: "rota-" + digest(outputDir) + "-", dirs: map[string]string{}}
 }
 
 func digest(s string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(s))) }
 
-// give writes the items of an attempt to a file, and names that file in the request's environment.
-func (f *itemFiles) give(req *proc.StartRequest, items string) error {
+// dirOf returns the directory of an attempt, and creates it if necessary.
+func (f *attemptFiles) dirOf(attempt string) (string, error) {
 	if f.root == "" {
-		return errors.New("this node has no directory for such files")
+		return "", errors.New("this node has no directory for such files")
 	}
-	f.remove(req.ID) // of a start that was refused
-	dir, err := os.MkdirTemp(f.root, f.prefix+digest(req.ID)+"-")
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	key := digest(attempt)
+	if dir := f.dirs[key]; dir != "" {
+		return dir, nil
+	}
+	dir, err := os.MkdirTemp(f.root, f.prefix+key+"-")
+	if err != nil {
+		return "", err
+	}
+	f.dirs[key] = dir
+	return dir, os.Chmod(dir, 0o711) //nolint:gosec // the task's user must pass through it
+}
+
+// writeScript writes an executable file that only the given user can read, and returns its path.
+func (f *attemptFiles) writeScript(attempt string, file model.File, uid, gid int) (string, error) {
+	dir, err := f.dirOf(attempt)
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(dir, file.Name)
+	// A process that is forked now would inherit the open file, and a script that executes itself would get ETXTBSY.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	if err := os.WriteFile(path, []byte(file.Content), 0o500); err != nil { //nolint:gosec // a script may execute itself
+		return "", err
+	}
+	return path, os.Lchown(path, uid, gid)
+}
+
+// writeItems writes the items of an attempt to a file, and names that file in the request's environment. The user in a
+// container is unknown, so everyone can read the file, but only the task knows its random name.
+func (f *attemptFiles) writeItems(req *proc.StartRequest, items string) error {
+	dir, err := f.dirOf(req.ID)
 	if err != nil {
 		return err
 	}
-	f.mu.Lock()
-	f.dirs[digest(req.ID)] = dir
-	f.mu.Unlock()
 	path := filepath.Join(dir, rand.Text()+".json")
-	if err := errors.Join(os.WriteFile(path, []byte(items), 0o600), os.Chmod(path, 0o444), os.Chmod(dir, 0o711)); err != nil {
+	if err := errors.Join(os.WriteFile(path, []byte(items), 0o600), os.Chmod(path, 0o444)); err != nil {
 		return err
 	}
 	if c := req.Container; c != nil {
@@ -71,8 +103,8 @@ func (f *itemFiles) give(req *proc.StartRequest, items string) error {
 	return nil
 }
 
-// remove deletes the file of an attempt, if it has one.
-func (f *itemFiles) remove(attempt string) {
+// remove deletes the files of an attempt, if it has any.
+func (f *attemptFiles) remove(attempt string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if len(f.dirs) == 0 {
@@ -84,9 +116,9 @@ func (f *itemFiles) remove(attempt string) {
 	}
 }
 
-// removeDir removes the directory of an attempt. If it has a mount point, sweepItemFiles reports that and tries again.
+// removeDir removes the directory of an attempt. If it has a mount point, sweepAttemptFiles reports that and tries again.
 // After any other failure, the directory is left to the next agent. f.mu must be held.
-func (f *itemFiles) removeDir(dir string) error {
+func (f *attemptFiles) removeDir(dir string) error {
 	err := dirtree.Remove(dir)
 	if _, mounted := errors.AsType[*dirtree.MountError](err); mounted {
 		f.mounted = append(f.mounted, dir)
@@ -95,7 +127,7 @@ func (f *itemFiles) removeDir(dir string) error {
 }
 
 // retryMounted repeats the removals that stopped at a mount point.
-func (f *itemFiles) retryMounted() error {
+func (f *attemptFiles) retryMounted() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	dirs := f.mounted
@@ -108,7 +140,7 @@ func (f *itemFiles) retryMounted() error {
 }
 
 // adopt takes over the files that an earlier agent wrote for the given attempts, and deletes its other files.
-func (f *itemFiles) adopt(attempts []string) {
+func (f *attemptFiles) adopt(attempts []string) {
 	if f.root == "" {
 		return
 	}
@@ -133,7 +165,7 @@ func (f *itemFiles) adopt(attempts []string) {
 // giveItems hands the items of a shard to its process in a file. Failing to write the file is an error only if the
 // items are not in the environment either.
 func (e *Engine) giveItems(req *proc.StartRequest, items string) error {
-	err := e.items.give(req, items)
+	err := e.files.writeItems(req, items)
 	if err != nil && !fitsVariable(items) {
 		return fmt.Errorf("the shard's items are too long for %s, and cannot be written to a file: %w", itemsVariable, err)
 	}
@@ -143,28 +175,30 @@ func (e *Engine) giveItems(req *proc.StartRequest, items string) error {
 	return nil
 }
 
-func fitsVariable(items string) bool { return len(itemsVariable)+len("=")+len(items) <= maxExecString }
+func fitsVariable(items string) bool {
+	return len(itemsVariable)+len("=")+len(items) <= script.MaxArgument
+}
 
-func (e *Engine) sweepItemFiles() {
-	if err := e.mounts.Report(e.cfg.Logger, e.items.retryMounted()); err != nil {
-		e.cfg.Logger.Warn("cannot remove the item files of ended shards; trying again later", "dir", e.cfg.ItemsDir, "error", err)
+func (e *Engine) sweepAttemptFiles() {
+	if err := e.mounts.Report(e.cfg.Logger, e.files.retryMounted()); err != nil {
+		e.cfg.Logger.Warn("cannot remove the files of ended attempts; trying again later", "dir", e.cfg.ItemsDir, "error", err)
 	}
 }
 
-// adoptItemFiles runs once, after the attempts of an earlier agent have been adopted.
-func (e *Engine) adoptItemFiles() {
+// adoptAttemptFiles runs once, after the attempts of an earlier agent have been adopted.
+func (e *Engine) adoptAttemptFiles() {
 	var ids []string
 	e.mu.Lock()
 	for ref := range e.attempts {
 		ids = append(ids, ref.String())
 	}
 	e.mu.Unlock()
-	e.items.adopt(ids)
+	e.files.adopt(ids)
 }
 
-// removeEndedItemFiles runs when the executor stops. It removes the files that the reconciler has not removed yet, because
+// removeEndedAttemptFiles runs when the executor stops. It removes the files that the reconciler has not removed yet, because
 // there may be no next agent to remove them.
-func (e *Engine) removeEndedItemFiles() {
+func (e *Engine) removeEndedAttemptFiles() {
 	var ids []string
 	e.mu.Lock()
 	for ref, a := range e.attempts {
@@ -174,6 +208,6 @@ func (e *Engine) removeEndedItemFiles() {
 	}
 	e.mu.Unlock()
 	for _, id := range ids {
-		e.items.remove(id)
+		e.files.remove(id)
 	}
 }

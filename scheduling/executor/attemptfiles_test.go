@@ -24,7 +24,7 @@ func itemsFileOf(env []string) string {
 func TestLongItemsAreInAFile(t *testing.T) {
 	root := t.TempDir()
 	bubble(t, func(r *rig) {
-		r.items.root = root
+		r.files.root = root
 		items := slices.Repeat([]string{strings.Repeat("x", 1000)}, 200)
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x", Shards: &model.Shards{Count: 1, Items: items}}}}, nil)
 		env := r.request("t", 0).Env
@@ -44,7 +44,7 @@ func TestLongItemsAreInAFile(t *testing.T) {
 func TestAStoppingAgentKeepsOnlyTheItemFilesOfRunningAttempts(t *testing.T) {
 	root := t.TempDir()
 	bubble(t, func(r *rig) {
-		r.items.root = root
+		r.files.root = root
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x", Shards: &model.Shards{Count: 2, Items: []string{"a", "b"}}}}}, nil)
 		ended, running := itemsFileOf(r.request("t", 0).Env), itemsFileOf(r.request("t", 1).Env)
 		r.listen(true, false) // the result does not reach the log
@@ -63,7 +63,7 @@ func TestANewAgentKeepsOnlyTheItemFilesOfItsAttempts(t *testing.T) {
 	root := t.TempDir()
 	give := func(node, attempt string) string {
 		req := proc.StartRequest{ID: attempt}
-		if err := newItemFiles(root, node).give(&req, "[]"); err != nil {
+		if err := newAttemptFiles(root, node).writeItems(&req, "[]"); err != nil {
 			t.Fatal(err)
 		}
 		return itemsFileOf(req.Env)
@@ -73,7 +73,7 @@ func TestANewAgentKeepsOnlyTheItemFilesOfItsAttempts(t *testing.T) {
 		return err == nil
 	}
 	running, ended, other := give("n1", "a"), give("n1", "b"), give("n2", "b")
-	files := newItemFiles(root, "n1")
+	files := newAttemptFiles(root, "n1")
 	if files.adopt([]string{"a"}); !exists(running) || exists(ended) || !exists(other) {
 		t.Errorf("files exist: running %v, ended %v, of another node %v", exists(running), exists(ended), exists(other))
 	}
@@ -84,7 +84,7 @@ func TestANewAgentKeepsOnlyTheItemFilesOfItsAttempts(t *testing.T) {
 
 func TestAContainerGetsItsItemsAsAVolume(t *testing.T) {
 	req := proc.StartRequest{ID: "a", Container: &podman.Container{}}
-	if err := newItemFiles(t.TempDir(), "n1").give(&req, "[]"); err != nil {
+	if err := newAttemptFiles(t.TempDir(), "n1").writeItems(&req, "[]"); err != nil {
 		t.Fatal(err)
 	}
 	if c := req.Container; itemsFileOf(c.Env) != itemsInContainer || !strings.HasSuffix(c.Volumes[0], ".json:"+itemsInContainer+":ro,z") || req.Env != nil {

@@ -1,0 +1,8 @@
+// Package script decides how the script of a task runs.
+//
+// A reference in a shell script never becomes a part of the script's text. [Bind] replaces it with a quoted variable,
+// and [Refusals] rejects the places in which a variable would not be exactly one value. [LaunchOf] returns the command
+// line of a script.
+//
+// The package keeps no state, and is safe for concurrent use.
+package script
