@@ -106,9 +106,9 @@ func TestFollowersUseTheZoneOfTheirUpstreamJobs(t *testing.T) {
 	f.run("", "logs print", 0, "time=2026-02-10T09:00:00+09:00")
 }
 
-// Followers that the latest release has stored keep their noted successes and their behavior until their files are applied.
-func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
-	t.Parallel()
+// upgradedWith applies a job file and runs some commands with the latest release, and then upgrades its server.
+func upgradedWith(t *testing.T, jobs string, commands ...string) followerCLI {
+	t.Helper()
 	released, program := latest.Program(t), filepath.Join(t.TempDir(), "rota")
 	cluster.Install(t, released, program)
 	f := followerCLI{t, cluster.Start(t, cluster.Options{Nodes: 1, Program: program})}
@@ -120,10 +120,10 @@ func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
 		}
 		return err
 	})
-	if err := os.WriteFile(file, fmt.Appendf(nil, tokyoJobs, ""), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(jobs), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, command := range []string{"apply " + file, "pause report", "run early --wait --time 2026-03-01"} {
+	for _, command := range append([]string{"apply " + file}, commands...) {
 		if r := f.c.CLIOf(released, node, strings.Fields(command)...); r.Code != 0 {
 			t.Fatalf("rota %s: %+v", command, r)
 		}
@@ -134,7 +134,13 @@ func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
 	node.Start()
 	f.c.WaitReady()
 	awaitFormat(t, node)
+	return f
+}
 
+// Followers that the latest release has stored keep their noted successes and their behavior until their files are applied.
+func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
+	t.Parallel()
+	f := upgradedWith(t, fmt.Sprintf(tokyoJobs, ""), "pause report", "run early --wait --time 2026-03-01")
 	exported := f.run("", "export", 0, `after_when = "all"`, `"UTC"`)
 	f.run(exported, "plan -", 0)
 	if out := f.run(exported, "apply -", 0); strings.Contains(out, "updated") {

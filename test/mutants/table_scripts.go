@@ -1,0 +1,23 @@
+package main
+
+// scriptMutants break the way in which scripts run and get their values.
+var scriptMutants = []mutant{
+	{
+		name: "script-continues", breaks: "a script continues after a failed pipe.",
+		promise: "a script stops at the first command or pipe that fails.",
+		edits:   []edit{{"fsm/model/script.go", `DefaultShell = "bash -euo pipefail"`, `DefaultShell = "bash -eu"`}},
+		test:    "^TestLaunch$", in: "./scheduling/language/script",
+	},
+	{
+		name: "document-expands-text", breaks: "a quoted here-document with a reference runs its backquotes.",
+		promise: "a reference in a script is one value, and changes nothing else.",
+		edits:   []edit{{"scheduling/language/script/bind.go", " || c == '`':", ":"}},
+		test:    "^TestAReferenceIsExactlyItsValue$", in: "./scheduling/language/script",
+	},
+	{
+		name: "evaluated-reference-accepted", breaks: "a parameter may be an argument of eval.",
+		promise: "a reference is refused where a shell would evaluate it.",
+		edits:   []edit{{"scheduling/language/script/evaluated.go", `words[0] == "eval" || `, ``}},
+		test:    "^TestRefusedScripts$", in: "./scheduling/language/script",
+	},
+}
