@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 // The random jobs are due only from windowStart to windowEnd. In the middle of that window, at 01:00 UTC, Europe starts
@@ -35,6 +36,9 @@ func randomTimedJob(rng *rand.Rand, name string) model.JobSpec {
 		s, own := randomSchedule(rng), fmt.Sprint("s", i)
 		s.Params = map[string]string{"first": own, own: "due"}
 		spec.Schedules, spec.Params = append(spec.Schedules, s), append(spec.Params, model.Param{Name: own, Default: new("")})
+	}
+	if len(cronspec.CheckShadowed(&spec)) > 0 {
+		return randomTimedJob(rng, name)
 	}
 	return spec
 }

@@ -51,6 +51,11 @@ func randomJob(seed uint64) *writtenJob {
 				t.runIf = pick("all_success", "all_success", "none_failed", "success_or_skipped", "all_done", "any_failed")
 			}
 		}
+		if t.runIf == "none_failed" && len(t.dependsOn) == 1 { // this is refused
+			t.runIf = "success_or_skipped"
+		} else if t.runIf == "all_done" {
+			t.settings = append(t.settings, "run_if_stopped = false")
+		}
 		job.tasks = append(job.tasks, t)
 	}
 	return job
