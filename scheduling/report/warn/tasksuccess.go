@@ -75,19 +75,16 @@ func (s *state) storedCalls(called model.JobKey) (calls []call) {
 	return calls
 }
 
-// ofCallParams reports the calls whose params do not identify the data that they load, as run.task_last_success needs.
+// ofCallParams reports the calls whose params change with each run, although run.task_last_success is kept for each value.
 func (w *warnings) ofCallParams(s *state, spec *model.JobSpec, calls []call) {
 	ofRun := func(name string) bool { return name == "run.id" || model.IsTimeReference(name) }
-	ofShard := func(name string) bool { return strings.HasPrefix(name, "shard.") || strings.HasPrefix(name, "node.") }
 	for _, c := range calls {
 		if !s.changes(c.from) && !s.changes(spec.Key()) {
 			continue
 		}
 		var varying string
-		shardsDiffer := false
 		for _, p := range spec.Params {
 			references := c.task.ReferencesIn(c.task.Other.Params[p.Name])
-			shardsDiffer = shardsDiffer || slices.ContainsFunc(references, ofShard)
 			if len(p.OneOf) == 0 && p.Type != model.ParamBool && slices.ContainsFunc(references, ofRun) {
 				varying = p.Name
 			}
@@ -95,10 +92,6 @@ func (w *warnings) ofCallParams(s *state, spec *model.JobSpec, calls []call) {
 		if varying != "" {
 			w.addf("job %s, task %q: run.task_last_success of job %s is empty whenever param %q has a new value: "+
 				"remove the param, because a called job has the run.time of its caller", c.from, c.task.Name, spec.Name, varying)
-		}
-		if c.task.CallsPerShard() && !shardsDiffer {
-			w.addf("job %s, task %q: job %s gets the same params for all shards, so they share its run.task_last_success, "+
-				"and a shard that has failed would miss data in the next run: pass shard.name in params", c.from, c.task.Name, spec.Name)
 		}
 	}
 }

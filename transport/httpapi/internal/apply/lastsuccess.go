@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -12,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// checkSharedLastSuccess refuses an edit after which runs that load different data would share one run.last_success. It
+// checkSharedLastSuccess refuses an edit after which runs that load different data would share a last success. It
 // ignores the jobs that the edit does not change, so a stored job can be exported and applied again.
 func checkSharedLastSuccess(v *fsm.View, jobs []model.JobSpec) error {
 	edited, calls := map[model.JobKey]*model.JobSpec{}, map[model.JobKey][]model.Link{}
@@ -20,9 +21,9 @@ func checkSharedLastSuccess(v *fsm.View, jobs []model.JobSpec) error {
 		edited[jobs[i].Key()] = &jobs[i]
 	}
 	loader := func(key model.JobKey) *model.JobSpec {
-		if spec := edited[key]; spec != nil && spec.ReadsLastSuccess() {
+		if spec := edited[key]; spec != nil && readsSuccess(spec) {
 			return spec
-		} else if version := v.LatestVersion(key); spec == nil && version != nil && version.Outline().ReadsLastSuccess {
+		} else if version := v.LatestVersion(key); spec == nil && version != nil && (version.Outline().ReadsLastSuccess || version.Outline().ReadsTaskLastSuccess) {
 			return version.Spec()
 		}
 		return nil
@@ -31,7 +32,7 @@ func checkSharedLastSuccess(v *fsm.View, jobs []model.JobSpec) error {
 	for i := range jobs {
 		spec := &jobs[i]
 		var loaders []model.JobKey
-		if spec.ReadsLastSuccess() {
+		if readsSuccess(spec) {
 			loaders = append(loaders, spec.Key())
 		}
 		for _, link := range spec.Links() {
@@ -48,12 +49,38 @@ func checkSharedLastSuccess(v *fsm.View, jobs []model.JobSpec) error {
 	var wrong []api.Diagnostic
 	for _, key := range slices.SortedFunc(maps.Keys(affected), catalog.CompareKeys) {
 		calls[key] = append(calls[key], storedCalls(v, key, edited)...)
-		if sharers := sharersOfLastSuccess(loader(key), calls[key]); sharers != "" && len(wrong) < maxDiagnostics {
-			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s would share one run.last_success, "+
-				"so the success of one would make another miss data: use run.task_last_success, which is kept for each set of params", key, sharers)})
+		if problem := sharingProblem(loader(key), calls[key]); problem != "" && len(wrong) < maxDiagnostics {
+			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", key, problem)})
 		}
 	}
 	return respond.Refused(wrong)
+}
+
+func readsSuccess(spec *model.JobSpec) bool {
+	return spec.ReadsLastSuccess() || spec.ReadsTaskLastSuccess()
+}
+
+// sharingProblem describes who would share a last success of a job, and the fix. It returns "" if nobody would.
+func sharingProblem(spec *model.JobSpec, calls []model.Link) string {
+	const format = "%s would share one %s, so the success of one would make another miss data: %s"
+	if spec.ReadsLastSuccess() {
+		if sharers := sharersOfLastSuccess(spec, calls); sharers != "" {
+			return fmt.Sprintf(format, sharers, "run.last_success", "use run.task_last_success, which is kept for each set of params")
+		}
+	}
+	for _, call := range calls {
+		if spec.ReadsTaskLastSuccess() && call.Task.CallsPerShard() && !paramsTellShardsApart(spec, call.Task) {
+			return fmt.Sprintf(format, fmt.Sprintf("the runs that the shards of task %q call", call.Task.Name), "run.task_last_success", "pass shard.name in params")
+		}
+	}
+	return ""
+}
+
+func paramsTellShardsApart(called *model.JobSpec, call *model.Task) bool {
+	ofShard := func(name string) bool { return strings.HasPrefix(name, "shard.") || strings.HasPrefix(name, "node.") }
+	return slices.ContainsFunc(called.Params, func(p model.Param) bool {
+		return slices.ContainsFunc(call.ReferencesIn(call.Other.Params[p.Name]), ofShard)
+	})
 }
 
 // storedCalls returns the calls of a job from the jobs that are not edited.

@@ -15,6 +15,7 @@ func TestJobsThatWouldShareALastSuccessAreRefused(t *testing.T) {
 		daily = `schedule { cron = "0 1 * * *" };`
 		other = `schedule {; cron = "0 2 * * *"; params = { table = "b" };};`
 		last  = `args = [run.last_success];`
+		own   = `args = [run.task_last_success];`
 		both  = `args = [params.table, run.last_success];`
 	)
 	caller := func(name, more string) string {
@@ -28,10 +29,12 @@ func TestJobsThatWouldShareALastSuccessAreRefused(t *testing.T) {
 		"a full load":           {job: table + daily + other, task: `args = [params.table == "b" ? "" : run.last_success];`},
 		"overlap_by":            {job: table + daily + `overlap_by = ["table"];`, task: last, want: `param "table"`},
 		"each node":             {task: last + `shards { per_node = true };`, want: "the nodes"},
-		"the task's value":      {job: table + daily + other, task: `args = [run.task_last_success];`},
+		"the task's value":      {job: table + daily + other, task: own},
 		"equal calls":           {job: table, task: both, others: caller("x", "") + caller("y", `params = { table = "a" }`)},
 		"different calls":       {job: table, task: both, others: caller("x", "") + caller("y", `params = { table = "b" }`), want: `param "table"`},
 		"a call for each shard": {task: last, others: caller("x", `shards { count = 2 }`), want: "the shards"},
+		"shards with one value": {job: table, task: own, others: caller("x", `shards { count = 2 }`), want: "pass shard.name"},
+		"shards with their own": {job: table, task: own, others: caller("x", `params = { table = shard.name }; shards { count = 2 }`)},
 	} {
 		source := strings.ReplaceAll(`job "j" {;`+c.job+`task "load" {; command = "load";`+c.task+`};};`+c.others, ";", "\n")
 		content, diags := jobspec.Decode([]jobspec.Source{{Name: "j.hcl", Bytes: []byte(source)}}, jobspec.Options{})
