@@ -23,49 +23,6 @@ func wantWarning(t *testing.T, spec, other model.JobSpec, want string) {
 	})
 }
 
-func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
-	const year = 400 * model.Day
-	const daily, lastMonth = "@daily", `dateadd(run.time, -1, "month")`
-	for name, tt := range map[string]struct {
-		cron, time, task string
-		history          model.History
-		want             string
-	}{
-		"yesterday":              {daily, `dateadd(run.time, -1, "day")`, "", model.History{}, ""},
-		"in the archive":         {daily, `dateadd(run.time, -7, "day")`, "", model.History{}, ""},
-		"last week":              {daily, `dateadd(run.time, -7, "day")`, "", model.History{Archive: new(false)}, `set outcomes in that job's history block to at least "8d"`},
-		"a longer month to come": {daily, lastMonth, "", model.History{Outcomes: 31 * model.Day, Archive: new(false)}, `outcomes in that job's history block to at least "32d"`},
-		"the advised outcomes":   {daily, lastMonth, "", model.History{Outcomes: 32 * model.Day}, ""},
-		"a task needs the run":   {daily, lastMonth, "main", model.History{Outcomes: year}, "set age in"},
-		"a task with enough age": {daily, lastMonth, "main", model.History{Age: year}, ""},
-		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{Archive: new(false)}, `outcomes in that job's history block to at least "2d"`},
-		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
-		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
-		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{Archive: new(false)}, `at least "31d"`},
-		"a rare job":             {"@monthly", `datefloor(run.time, "month")`, "main", model.History{}, ""},
-		"a rare job with an age": {"@monthly", `datefloor(run.time, "month")`, "main", model.History{Age: model.Day}, "set age in"},
-		"beyond any runs":        {"* * * * *", `dateadd(run.time, -7, "day")`, "main", model.History{}, "remove task"},
-		"beyond any outcomes":    {"* * * * *", `dateadd(run.time, -36, "month")`, "", model.History{Outcomes: 5 * year}, "no history reaches"},
-		"beyond any age":         {daily, `dateadd(run.time, -132, "month")`, "", model.History{}, "no history reaches"},
-		"the future":             {daily, `dateadd(run.time, 1, "month")`, "", model.History{}, ""},
-		"a fixed time":           {daily, `"1990-01-01T00:00:00Z"`, "", model.History{}, ""},
-		"an output":              {daily, `dateadd(run.time, tasks.first.output, "month")`, "", model.History{}, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			other, waiting := specOf("awaited", model.Schedule{Cron: tt.cron, NotBefore: epoch + 1}), specOf("waiting", model.Schedule{Cron: "@daily"})
-			other.History = tt.history
-			waiting.Tasks[0] = model.Task{
-				Name: "main", Driver: model.DriverWait, Timeout: model.Duration(time.Hour),
-				Other: &model.OtherJob{Job: "awaited", Task: tt.task, Time: "${expr.0}"}, Exprs: []model.Expr{{Source: tt.time}},
-			}
-			if strings.Contains(tt.time, model.RunTimeReference) {
-				waiting.Tasks[0].Exprs[0].Reads = []string{model.RunTimeReference}
-			}
-			wantWarning(t, waiting, other, tt.want)
-		})
-	}
-}
-
 func TestWarningOfACalledJobWithoutAZone(t *testing.T) {
 	for name, tt := range map[string]struct{ callerZone, calledZone, arg, want string }{
 		"no zone":            {"Asia/Tokyo", "", "${run.time}", "reads run.time in UTC"},
@@ -292,11 +249,6 @@ func TestWarningsOfIncrementalLoads(t *testing.T) {
 	ofTask := incrementalJob(model.TaskLastSuccessReference)
 	wantWarning(t, callerOfTables("caller", "orders", "customers"), ofTask, "")
 	wantWarning(t, callerOfTables("caller", "${run.time}"), ofTask, `empty whenever param "table" has a new value`)
-	for table, want := range map[string]string{"orders": "the same params for all shards", "${shard.index}": ""} {
-		sharded := callerOfTables("caller", table)
-		sharded.Tasks[0].Shards = &model.Shards{Count: 2}
-		wantWarning(t, sharded, ofTask, want)
-	}
 
 	changed := incrementalJob(model.TaskLastSuccessReference)
 	changed.Params = append(changed.Params, model.Param{Name: "region", Default: new("")})

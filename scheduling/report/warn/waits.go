@@ -7,7 +7,6 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -17,12 +16,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
-const (
-	// These bound the runs of a job that sampleTimes returns.
-	sampledRuns, sampledDays, sampledSkips = 24, 31, 80
-	// historyMargin allows for a change of the clocks, and for a wait that begins late.
-	historyMargin = model.Duration(2 * time.Hour)
-)
+// These bound the runs of a job that sampleTimes returns.
+const sampledRuns, sampledDays, sampledSkips = 24, 31, 80
 
 // ofActiveWaits reports the runs that are already waiting for a time that the edit removes.
 func (w *warnings) ofActiveWaits(s *state) {
@@ -38,7 +33,7 @@ func (w *warnings) ofActiveWaits(s *state) {
 }
 
 // problemsOfWait evaluates a task of the wait driver for sample runs of its job. It reports a time for which the other
-// job has no run, and a time that has left that job's history.
+// job has no run.
 func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *model.JobSpec) (found []string) {
 	source := s.origin(other)
 	table, own := cronspec.Of(source), cronspec.Of(s.origin(spec))
@@ -46,12 +41,8 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 	if latest := s.before.LatestVersion(source.Key()); latest != nil {
 		past = cronspec.Of(latest.Spec())
 	}
-	var longest model.Range
 	failure, someSucceed := "", false
 	for runTime, t := range awaitedTimes(spec, task, table, sampleTimes(own, table, s.At)) {
-		if runTime-t > longest.To-longest.From {
-			longest = model.Range{From: t, To: runTime}
-		}
 		due := table.ForRunTime(t)
 		if t <= s.At {
 			due = s.inHistory(source.Key(), past.ForRunTime(t))
@@ -65,7 +56,7 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 	if failure != "" && len(own) > 0 && !(isGuarded(spec, task) && someSucceed) && s.dependsOnSchedules(spec, source, past) {
 		found = append(found, failure)
 	}
-	return append(found, beyondHistory(task, other, longest.From, longest.To)...)
+	return found
 }
 
 // isGuarded reports whether a condition that depends on earlier tasks may skip a task at exactly the times at which it
@@ -129,46 +120,6 @@ func describeMissingRun(other *model.JobSpec, table cronspec.Timetable, runTime,
 		why = "has no run for that past time: " + awaited.Advice(other, t, "")
 	}
 	return fmt.Sprintf("it will fail in the run for %s, because it waits for the run of job %s for %s, and that job %s", runTime.Seconds(), other.Name, t.Seconds(), why)
-}
-
-// beyondHistory reports a task that, in its run for the time to, waits for the time from, which the other job has
-// forgotten by then.
-func beyondHistory(task *model.Task, other *model.JobSpec, from, to model.Time) (found []string) {
-	if from >= to {
-		return nil
-	}
-	// The ledger has only the results of whole, scheduled runs.
-	needsRun := task.Other.Task != "" || len(other.Schedules) == 0
-	// The wait also reads the archived ledger, which has a year by default.
-	if !needsRun && other.History.IsArchived() && other.History.Age == 0 && model.Duration(to-from) < 365*model.Day {
-		return nil
-	}
-	attribute, age, count := "outcomes", other.History.KeepOutcomesFor(), other.History.KeepFires()
-	if needsRun {
-		attribute, age, count = "age", other.History.KeepFor(), other.History.KeepRuns()
-	}
-	back := model.Duration(to - from)
-	times := cronspec.Of(other, cronspec.Unbounded).Tally(model.Range{From: from + 1, To: to + 1}, new(cronspec.Budget(cronspec.MaxVisited))).Count
-	days := (back+historyMargin)/model.Day + 1
-	warn := func(advice string) {
-		found = append(found, fmt.Sprintf("it may fail, because the run that it waits for has left the history of job %s by then: %s", other.Name, advice))
-	}
-	const raise = "set %s in that job's history block to at least %s"
-	switch {
-	case len(other.Schedules) > 0 && times < other.History.KeepNewest(): // the run stays regardless of its age
-	case days*model.Day > model.MaxDuration || times >= model.MaxOutcomes:
-		warn("no history reaches that far back, so wait for a more recent time")
-	case needsRun && times >= model.MaxHistoryRuns:
-		warn("no job keeps that many runs, so remove task to wait for the whole run")
-	default:
-		if back+min(historyMargin, back/10) > age || times >= count && !needsRun {
-			warn(fmt.Sprintf(raise, attribute, fmt.Sprintf(`"%dd"`, days)))
-		}
-		if times >= count && needsRun {
-			warn(fmt.Sprintf(raise, "runs", strconv.Itoa(times+1)))
-		}
-	}
-	return found
 }
 
 // awaitedTimes yields each run.time for which a task waits, with the time that it waits for. It yields nothing if the
