@@ -216,6 +216,9 @@ func metricTypes(t *testing.T, c *cluster.Cluster) map[string]string {
 	return kinds
 }
 
+// needsUpgradeStep matches the errors for which the changelog has a step.
+var needsUpgradeStep = regexp.MustCompile(`Missing (after_when|run_if_stopped)`)
+
 // TestReleasedFiles: job files that the released program reads mean the same, and its
 // settings are known.
 func TestReleasedFiles(t *testing.T) {
@@ -236,8 +239,8 @@ func TestReleasedFiles(t *testing.T) {
 			t.Fatalf("the released program and %s: %v", filepath.Base(file), err)
 		}
 		after, err := exec.Command(cluster.Binary(t), "validate", "-o", "json", file).Output()
-		if exit, ok := errors.AsType[*exec.ExitError](err); ok && strings.Contains(string(exit.Stderr)+string(after), "Missing after_when") {
-			continue // the upgrade guide asks for that attribute
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && needsUpgradeStep.Match(append(exit.Stderr, after...)) {
+			continue
 		}
 		if err == nil {
 			err = kept(question{}, decoded(before), decoded(after))

@@ -51,7 +51,10 @@ job "nothing" {
 job "each" {
   task "t" {
     command = "/bin/true"
-    shards { per_node = true }
+    shards {
+      per_node     = true
+      absent_nodes = "skip"
+    }
   }
 }
 
