@@ -75,6 +75,25 @@ func (c *taskCheck) checkIgnoredFailures(s *shellScript) {
 	}
 }
 
+// conditions are the commands whose failure is an answer.
+const conditions = "test [ grep egrep pgrep command which type hash mountpoint cmp diff id ping systemctl"
+
+// checkAndLists reports A && B before further commands. The option -e does not stop a script if A fails.
+func (c *taskCheck) checkAndLists(s *shellScript) {
+	for _, stmt := range s.file.Stmts[:max(len(s.file.Stmts)-1, 0)] {
+		for list, _ := stmt.Cmd.(*syntax.BinaryCmd); list != nil && list.Op == syntax.AndStmt && !stmt.Background; list, _ = list.X.Cmd.(*syntax.BinaryCmd) {
+			first := list.X
+			if inner, ok := first.Cmd.(*syntax.BinaryCmd); ok {
+				first = inner.Y
+			}
+			if name := commandOf(first.Cmd); name != "" && !first.Negated && !oneOf(name, conditions) && mayFail(first) {
+				c.reportf(s.attribute, `the script continues if %s fails on line %d, because && tests it: put each command on its own line, or write "if" for a condition`, name, first.Pos().Line())
+				return
+			}
+		}
+	}
+}
+
 // firstUnchecked returns the first statement whose failure has no effect. lastCounts is true if the result of the last
 // statement is that of the script.
 func firstUnchecked(stmts []*syntax.Stmt, lastCounts bool) *syntax.Stmt {
