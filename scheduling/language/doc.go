@@ -2,7 +2,8 @@
 //
 //   - joblang describes every block and attribute, for the parser, "rota explain" and the editors.
 //   - jobspec parses HCL and JSON into jobs.
-//   - lint warns about probable mistakes in a valid job.
+//   - script decides how a script runs, and how it gets the values of its references.
+//   - lint refuses the certain mistakes of a job, and warns about probable ones.
 //   - expr evaluates references and conditions when a run needs them.
 //   - match evaluates the constraints that select nodes.
 //   - jobprint prints a stored job as HCL, with the help of hclwriter.
