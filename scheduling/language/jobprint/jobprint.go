@@ -80,7 +80,16 @@ func (f File) JSON() string {
 func Reproduces(text string, f File) bool {
 	c, diags := jobspec.Decode([]jobspec.Source{{Bytes: []byte(text)}}, jobspec.Options{NoInputs: true, IsStored: jobspec.AssumeStored})
 	read := File{Defaults: c.Defaults, Pools: c.Pools, Calendars: c.Calendars, Receivers: c.Receivers, Apps: c.Apps, Jobs: c.Jobs}
-	return !diags.HasErrors() && read.JSON() == f.JSON()
+	return !diags.HasErrors() && read.applied().JSON() == f.applied().JSON()
+}
+
+// applied returns a copy whose jobs have their defaults.
+func (f File) applied() File {
+	f.Jobs = slices.Clone(f.Jobs)
+	for i := range f.Jobs {
+		f.Jobs[i] = *f.Jobs[i].WithDefaults()
+	}
+	return f
 }
 
 // asWritten returns a copy without secrets, and without the copies of calendars that the cluster adds to schedules.

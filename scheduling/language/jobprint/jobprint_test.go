@@ -156,6 +156,14 @@ func TestSecretsAreMasked(t *testing.T) {
 	}
 }
 
+func TestAppliedJobsArePrintedAsHCL(t *testing.T) {
+	for name, f := range corpus(t) {
+		if f = f.applied(); !Reproduces(f.HCL(), f) {
+			t.Errorf("%s is not reproduced once it has its defaults", name)
+		}
+	}
+}
+
 func TestInexactSpecIsDetected(t *testing.T) {
 	f := File{Jobs: []model.JobSpec{{Namespace: "default", Name: "a", Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "e\u0301"}}}}}
 	if Reproduces(f.HCL(), f) || !Reproduces(f.JSON(), f) {
