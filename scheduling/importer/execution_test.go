@@ -62,7 +62,7 @@ func TestDkronJobsDoTheSameOrAreMarked(t *testing.T) {
 		expect(job("shell", `"command": "bin/x", "cwd": "/srv"`), "complete=true"),
 		expect(job("shell", `"command": "x", "cwd": "srv"`), `paused: the working directory "srv"`),
 		expect(job("shell", `"command": "/a&/b", "shell": "true"`), "paused: the command leaves a process"),
-		expect(job("shell", `"command": "sh -c '/a &'"`), "paused: the command leaves a process"),
+		expect(job("shell", `"command": "sh -c '/a &'"`), "left out", "remove the &", "complete=false"),
 		expect(job("shell", `"command": "screen -dm /a"`), "paused: the command leaves a process"),
 		expect(job("shell", `"command": "/bin/sh /é &"`), "complete=true"),
 		expect(job("shell", `"command": "ssh h screen -dm /a"`), "complete=true"),

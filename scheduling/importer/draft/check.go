@@ -52,7 +52,7 @@ func (c checker) job(j *Job) error {
 	}
 	for i := range shape.Tasks {
 		t := &shape.Tasks[i]
-		if len(t.refusedAttributes()) > 0 {
+		if t.mayBeRefused() {
 			continue
 		}
 		if t.Driver == model.DriverShell && strings.TrimSpace(t.Command) != "" {

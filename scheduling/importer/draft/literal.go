@@ -8,22 +8,34 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/language/lint"
+	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
 // rota refuses some texts as mistakes, such as $HOME in an argument. The old scheduler has used them as they are, so this
 // file writes them in a form that says so.
 
-// refusedAttributes returns the attributes of the task that would be refused if they were written as plain text.
-func (t *Task) refusedAttributes() map[string]bool {
-	task := model.Task{Driver: t.Driver, Command: model.EscapeText(t.Command), Dir: model.EscapeText(t.Dir), Env: map[string]string{}}
+// asStored returns what the task runs as a job would store it, if all of it were written as plain text.
+func (t *Task) asStored() *model.Task {
+	task := &model.Task{Driver: t.Driver, Command: model.EscapeText(t.Command), Dir: model.EscapeText(t.Dir), Env: map[string]string{}}
 	for _, arg := range t.Args {
 		task.Args = append(task.Args, arg.stored())
 	}
 	for name, value := range t.Env {
 		task.Env[name] = value.stored()
 	}
+	return task
+}
+
+// mayBeRefused reports whether a rule objects to the texts of the task.
+func (t *Task) mayBeRefused() bool {
+	task := t.asStored()
+	return len(lint.CommandRefusals(task)) > 0 || len(script.Refusals(&model.JobSpec{Tasks: []model.Task{*task}})) > 0
+}
+
+// refusedAttributes returns the attributes of the task that would be refused if they were written as plain text.
+func (t *Task) refusedAttributes() map[string]bool {
 	refused := map[string]bool{}
-	for _, finding := range lint.CommandRefusals(&task) {
+	for _, finding := range lint.CommandRefusals(t.asStored()) {
 		refused[finding.Attribute] = true
 	}
 	return refused
