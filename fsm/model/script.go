@@ -123,7 +123,7 @@ func fillScripts(s *JobSpec) {
 		t.Shell = t.AppliedShell()
 		if t.HasScriptReferences() {
 			t.ScriptReferences = cmp.Or(t.ScriptReferences, ReferencesQuoted)
-		} else {
+		} else if slices.Contains(Choices("script_references"), t.ScriptReferences) { // Validate reports any other value
 			t.ScriptReferences = ""
 		}
 	}
