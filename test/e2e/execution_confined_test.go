@@ -51,7 +51,7 @@ func TestWhatAJobIsGiven(t *testing.T) {
 		name, want string
 		task       model.Task
 	}{
-		{"files", "0\n1\n2\n", model.Task{Command: `ls /proc/$$/fd`}},
+		{"files", "0\n1\n2\n", model.Task{Command: `ls /proc/$$/fd; true`}},
 		{"user", "nobody\n", model.Task{Command: `id -un`}},
 		{"own-user", "root\n", model.Task{Command: `id -un`, User: "root"}},
 		{"privileges", "NoNewPrivs:\t1\n", model.Task{Command: `grep NoNewPrivs /proc/self/status`, NoNewPrivs: true}},
