@@ -55,14 +55,14 @@ func TestCheckCode(t *testing.T) {
 	image := func(name string, volumes []string, args ...string) model.Task {
 		return model.Task{Name: "t", Driver: model.DriverPodman, Args: args, Container: &model.Container{Image: name, Volumes: volumes}}
 	}
-	const code, word, found = "whatever commands are in it are run", "only a word", "decides what programs are found"
+	const code, word, found = "may run commands in it", "only a word", "decides what programs are found"
 	for name, c := range map[string]struct {
 		task  model.Task
 		param model.Param
 		value string
 		want  string
 	}{
-		"any text":                     {greet, model.Param{}, "x; id", `param "who" of job a becomes a part of the command of task "t", and whatever commands`},
+		"any text":                     {greet, model.Param{}, "x; id", `param "who" of job a becomes a part of the command of task "t", where programs such as ssh`},
 		"a harmless text":              {greet, model.Param{}, "ann", `give the param one_of, or have the program read "$ROTA_PARAM_WHO"`},
 		"the default":                  {greet, model.Param{Default: new("ann -x")}, "ann -x", ""},
 		"a number":                     {greet, model.Param{Type: model.ParamNumber}, "-7", ""},

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -71,7 +72,12 @@ func ParamVariable(name string) string {
 // ResolveParams returns the value of each of the job's parameters, which is the given value or the default. It returns
 // ErrInvalid if a parameter is missing, unknown or invalid.
 func (s *JobSpec) ResolveParams(given map[string]string) (map[string]string, error) {
-	return s.resolveParams(given, (*Param).Check)
+	return s.resolveParams(given, func(p *Param, value string) error {
+		if value == "" && p.Required && p.Pattern == "" && len(p.OneOf) == 0 {
+			return errors.New("it is required, but its value is empty")
+		}
+		return p.Check(value)
+	})
 }
 
 // ResolveLoggedParams is like ResolveParams, but for a run in a log entry. It does not check patterns, because they

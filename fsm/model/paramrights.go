@@ -124,7 +124,7 @@ func (at *place) refuses(p *Param, value string, direct bool) string {
 	case p.Type == ParamNumber, p.Type == ParamBool:
 		return ""
 	case at.hold == holdCode && direct && p.Pattern == "":
-		return `and whatever commands are in it are run: ` + fix + `, or give it a pattern such as "[A-Za-z0-9_.]+"`
+		return `where programs such as ssh may run commands in it: ` + fix + `, or give it a pattern such as "[A-Za-z0-9_.]+"`
 	case !isPlainWord(value):
 		return "where an operator may give only a word (letters, digits and _.:/@%+,- without - in front and without ..): " + fix
 	case p.Pattern != "":

@@ -164,7 +164,6 @@ func (v *fullView) Output(run, task string) *Value {
 	value.Secrets = secrets
 	if source := v.replica.Task(run, task); source != nil {
 		value.LessTrusted, value.Relays = source.LessTrusted, source.Relays
-		value.Missing = source.State != model.TaskSucceeded
 	}
 	return value
 }

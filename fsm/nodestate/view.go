@@ -115,8 +115,6 @@ type Value struct {
 	Secrets []string `codec:"s,omitempty"`
 	// Error explains why there is no value. It is empty if there is one.
 	Error string `codec:"e,omitempty"`
-	// Missing is true for the output of a task that has not succeeded.
-	Missing bool `codec:"m,omitempty"`
 	// LessTrusted is true for the output of a job whose author may have fewer rights than the author of this job.
 	LessTrusted bool `codec:"l,omitempty"`
 	// Relays describes the values of less trusted jobs that an output may repeat.

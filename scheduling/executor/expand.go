@@ -126,8 +126,7 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	}
 	sc.evaluator = expr.NewEvaluator(bound, expr.Scope{
 		Run: sc.run, Zone: zone, Params: d.Params, Value: sc.value, Encoded: sc.useEncoded,
-		LacksOutput: func(task string) bool { return sc.view.Output(sc.run.ID, task).Missing },
-		Mask:        func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
+		Mask: func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
 	})
 	task, err := sc.evaluator.Expand()
 	sc.use(sc.evaluator.DerivedSecrets(sc.secrets)...)

@@ -3,7 +3,6 @@ package executor
 import (
 	"errors"
 	"fmt"
-	"os/exec"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -17,7 +16,7 @@ func (e *Engine) giveScript(req *proc.StartRequest, job string, task *model.Task
 	launch := script.LaunchOf(job, task)
 	req.Argv, req.Env = launch.Argv, append(req.Env, launch.Env...)
 	if task.Shell == model.DefaultShell {
-		bash, err := exec.LookPath(req.Argv[0]) // the task's own PATH need not have it
+		bash, err := proc.LookOwnPath(req.Argv[0]) // the task's own PATH need not have it
 		if err != nil {
 			return errNoBash
 		}

@@ -38,7 +38,7 @@ func newTaskInputs(v *fsm.View, run *model.Run, task string) (*taskInputs, error
 	if err != nil {
 		return nil, fmt.Errorf("the leader lacks the job's time zone: %w", err)
 	}
-	in.scope = expr.Scope{Run: run, Zone: zone, Params: spec.Params, Value: in.value, LacksOutput: in.lacksOutput, Mask: in.mask}
+	in.scope = expr.Scope{Run: run, Zone: zone, Params: spec.Params, Value: in.value, Mask: in.mask}
 	in.Evaluator = expr.NewEvaluator(in.task, in.scope)
 	return in, nil
 }
@@ -59,11 +59,6 @@ func (in *taskInputs) value(name string) (string, error) {
 		return output, err
 	}
 	return model.LastLine(output), err
-}
-
-func (in *taskInputs) lacksOutput(task string) bool {
-	source := in.view.Task(in.scope.Run.ID, task)
-	return source == nil || source.State != model.TaskSucceeded
 }
 
 func (in *taskInputs) ofShard(name string) (string, error) {

@@ -24,7 +24,7 @@ func (m *Manager) Containers() error {
 	if err := m.canFenceContainers(); err != nil {
 		return err
 	}
-	_, err := lookOwnPath(Podman)
+	_, err := LookOwnPath(Podman)
 	return err
 }
 

@@ -20,8 +20,8 @@ func searchPath(env []string) string {
 	return path
 }
 
-// lookOwnPath finds a program that this process runs for itself.
-func lookOwnPath(program string) (string, error) {
+// LookOwnPath finds a program in the PATH of this process, or in the default one.
+func LookOwnPath(program string) (string, error) {
 	return lookPath(program, "/", searchPath(os.Environ()))
 }
 

@@ -103,7 +103,7 @@ func (n *nss) ask(who string) (*nssAnswer, error) {
 // lookup asks for a user and the user's groups. Where there is no getent, as in small
 // containers, only /etc/passwd can know the user.
 func (n *nss) lookup(who string) (*account, error) {
-	if _, err := lookOwnPath("getent"); err != nil {
+	if _, err := LookOwnPath("getent"); err != nil {
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), n.timeout)
@@ -158,7 +158,7 @@ func parsePasswd(line string) (*account, error) {
 // askTool runs a program of the host and returns what it prints. It stays in the session of
 // this process: see the rules in doc.go.
 func askTool(ctx context.Context, name string, args ...string) (string, error) {
-	path, err := lookOwnPath(name)
+	path, err := LookOwnPath(name)
 	if err != nil {
 		return "", err
 	}

@@ -64,8 +64,6 @@ type Scope struct {
 	Params []model.Param
 	// Value returns the text of any reference that is not a value of the whole run.
 	Value func(name string) (string, error)
-	// LacksOutput, if set, reports whether a task has ended without a success, so that its output has no value.
-	LacksOutput func(task string) bool
 	// Mask hides the secrets in a text that an error shows.
 	Mask func(text string) string
 	// Encoded, if set, is called for each value that was changed to fit into a URL, so that it can be masked in that form.

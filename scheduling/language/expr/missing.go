@@ -17,8 +17,8 @@ func (e *Evaluator) whyMissing(name string) string {
 	var why string
 	task, isOutput := model.TaskReference(name)
 	switch {
-	case isOutput && e.scope.LacksOutput != nil && e.scope.LacksOutput(task):
-		why = "Task " + task + " has not succeeded, so it has no output"
+	case isOutput:
+		why = "Task " + task + " has printed nothing, or has not succeeded"
 	case strings.HasPrefix(name, "node.labels."):
 		why = "The node has no such label"
 	case name == "node.region", name == "node.zone":

@@ -12,8 +12,7 @@ func TestAMissingValueIsAnErrorUnlessItIsHandled(t *testing.T) {
 	const fails = "(fails)"
 	scope := Scope{
 		Run: &model.Run{}, Zone: time.UTC,
-		Value:       func(string) (string, error) { return "", nil },
-		LacksOutput: func(task string) bool { return task == "skipped" },
+		Value: func(string) (string, error) { return "", nil },
 	}
 	check := func(task *model.Task, text, source, want string) {
 		got, err := NewEvaluator(task, scope).Text("dir", text)
@@ -28,7 +27,7 @@ func TestAMissingValueIsAnErrorUnlessItIsHandled(t *testing.T) {
 	}
 	for name, want := range map[string]string{
 		"node.labels.x": fails, "node.zone": fails, "run.scheduled_at": fails, "run.upstream_id": fails, "run.upstream_day": fails,
-		"tasks.skipped.output": fails, "tasks.skipped.body": fails, "tasks.silent.output": "", "run.last_success": "",
+		"tasks.skipped.output": fails, "tasks.skipped.body": fails, "run.last_success": "",
 	} {
 		check(&model.Task{}, "${"+name+"}", name, want)
 	}

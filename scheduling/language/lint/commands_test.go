@@ -148,9 +148,6 @@ func TestScripts(t *testing.T) {
 		{sh, "load $day", "$day is not set"},
 		{"", "#!/bin/sh\nset -e\nflock -n $0 load", `set overlap = "forbid"`},
 		{"", "#!/bin/bash\ncd /srv\nload", "after line 2"},
-		{"", "cd /srv && dump > a\nrm old", "continues if cd fails on line 1"},
-		{"", "[ -d a ] && dump > a && gzip a; rm old", "continues if dump fails"},
-		{"", "grep -q a b && load\n[[ -e a ]] && load\ncd /a && load || exit\ncd /srv && load", ""},
 		{"", "source a\ndump $TARGET | gzip\nload", ""},
 	} {
 		expectFinding(t, model.Task{Driver: model.DriverShell, Shell: c.shell, Command: c.script}, c.want)

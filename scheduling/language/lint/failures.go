@@ -9,14 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
-// Lists of commands, separated by spaces.
-const (
-	// sinks store or send their input, and succeed even if it is empty or incomplete.
-	sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
-	// reliable commands practically never fail, or their failure has no consequence.
-	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec " +
-		"break continue read . source basename dirname seq expr mktemp"
-)
+// sinks store or send their input, and succeed even if it is empty or incomplete.
+const sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
 
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.
 func (c *taskCheck) checkPipes(s *shellScript) {
@@ -42,14 +36,7 @@ func (c *taskCheck) checkPipes(s *shellScript) {
 
 func hidesFailure(pipe *syntax.BinaryCmd) bool {
 	isPipe := pipe.Op == syntax.Pipe || pipe.Op == syntax.PipeAll
-	return isPipe && oneOf(commandOf(pipe.Y.Cmd), sinks) && mayFail(pipe.X)
-}
-
-// mayFail reports whether a statement does work that can fail.
-func mayFail(stmt *syntax.Stmt) bool {
-	name := commandOf(stmt.Cmd)
-	isText := name == "cat" && slices.ContainsFunc(stmt.Redirs, func(r *syntax.Redirect) bool { return r.Hdoc != nil })
-	return !isText && !oneOf(name, reliable)
+	return isPipe && oneOf(commandOf(pipe.Y.Cmd), sinks) && script.MayFail(pipe.X)
 }
 
 // checkIgnoredFailures reports a script that continues after a command has failed. It does not report a script that
@@ -72,25 +59,6 @@ func (c *taskCheck) checkIgnoredFailures(s *shellScript) {
 		line, _, _ := strings.Cut(sourceOf(s.code, stmt.Cmd), "\n")
 		c.reportf(s.attribute, `the script continues, and can succeed, after line %d (%s) has failed: add "set -e" before it, or "set +e" if that is intended`,
 			stmt.Pos().Line(), quote(line))
-	}
-}
-
-// conditions are the commands whose failure is an answer.
-const conditions = "test [ grep egrep pgrep command which type hash mountpoint cmp diff id ping systemctl"
-
-// checkAndLists reports A && B before further commands. The option -e does not stop a script if A fails.
-func (c *taskCheck) checkAndLists(s *shellScript) {
-	for _, stmt := range s.file.Stmts[:max(len(s.file.Stmts)-1, 0)] {
-		for list, _ := stmt.Cmd.(*syntax.BinaryCmd); list != nil && list.Op == syntax.AndStmt && !stmt.Background; list, _ = list.X.Cmd.(*syntax.BinaryCmd) {
-			first := list.X
-			if inner, ok := first.Cmd.(*syntax.BinaryCmd); ok {
-				first = inner.Y
-			}
-			if name := commandOf(first.Cmd); name != "" && !first.Negated && !oneOf(name, conditions) && mayFail(first) {
-				c.reportf(s.attribute, `the script continues if %s fails on line %d, because && tests it: put each command on its own line, or write "if" for a condition`, name, first.Pos().Line())
-				return
-			}
-		}
 	}
 }
 
@@ -149,7 +117,7 @@ func isUnchecked(stmt *syntax.Stmt) bool {
 		if len(cmd.Args) == 0 {
 			return slices.ContainsFunc(cmd.Assigns, assignsOutput)
 		}
-		return mayFail(stmt)
+		return script.MayFail(stmt)
 	case *syntax.BinaryCmd:
 		return cmd.Op == syntax.Pipe
 	}
@@ -162,5 +130,5 @@ func assignsOutput(assignment *syntax.Assign) bool {
 		return false
 	}
 	substitution, ok := assignment.Value.Parts[0].(*syntax.CmdSubst)
-	return ok && len(substitution.Stmts) == 1 && commandOf(substitution.Stmts[0].Cmd) != "" && mayFail(substitution.Stmts[0])
+	return ok && len(substitution.Stmts) == 1 && commandOf(substitution.Stmts[0].Cmd) != "" && script.MayFail(substitution.Stmts[0])
 }

@@ -28,7 +28,7 @@ type shellScript struct {
 func (c *taskCheck) checkOwnScript() {
 	task := *c.task
 	task.Shell = task.AppliedShell()
-	if text, interpreter := task.Script(); text != "" && (task.Shell != model.DefaultShell || strings.Contains(text, "&&")) {
+	if text, interpreter := task.Script(); text != "" && task.Shell != model.DefaultShell {
 		s := &shellScript{shell: interpreter[0], attribute: "args", code: withoutReferences(text), options: interpreter[1:]}
 		if c.task.DriverKind().Shell {
 			s.attribute = "command"
@@ -51,7 +51,7 @@ func (c *taskCheck) checkOwnScript() {
 // ownPath matches a lock on the script itself, or a search for files beside it.
 var ownPath = lazyregexp.New(`(flock|dirname)\b[^\n|]*\$\$?\{?(?:0|BASH_SOURCE)`)
 
-// checkScript checks what a script relies on, given its shell and its options.
+// checkScript checks a script whose author has chosen its shell and its options.
 func (c *taskCheck) checkScript(s *shellScript) {
 	if !model.IsShell(s.shell) {
 		return
@@ -70,9 +70,6 @@ func (c *taskCheck) checkScript(s *shellScript) {
 	c.checkPipes(s)
 	c.checkIgnoredFailures(s)
 	c.checkVariables(s)
-	if s.mentions('e', "errexit") && !slices.Contains(s.settings, "+e") && !strings.Contains(s.code, "$?") {
-		c.checkAndLists(s)
-	}
 }
 
 // mentions reports whether the shell's arguments or a set command turn an option on or off.

@@ -45,7 +45,7 @@ var contexts = []struct {
 	{code: `a=(@ "@" '@'); show "$${a[@@@]}"`, want: "[@][@][@]", needsBash: true},
 	{code: `[[ @ == @ ]] && [[ bystander != @ ]] && show same`, want: "[same]", needsBash: true},
 	{code: `x=-; show "$${x/-/@}"`, want: "[@]", needsBash: true},
-	{code: `cat <(show @) && show {a,b}@`, want: "[@][a@][b@]", needsBash: true},
+	{code: `cat <(show @); show {a,b}@`, want: "[@][a@][b@]", needsBash: true},
 }
 
 var fragments = []string{

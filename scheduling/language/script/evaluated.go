@@ -1,7 +1,9 @@
 package script
 
 import (
+	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -104,7 +106,7 @@ var (
 )
 
 // expectsSplitting returns the problem of an unquoted use that was evidently meant to become several words, or "".
-func (t *template) expectsSplitting(u *use) string {
+func (t *template) expectsSplitting(spec *model.JobSpec, u *use) string {
 	word, _ := u.ancestor(1).(*syntax.Word)
 	if _, isExpansion := u.ancestor(0).(*syntax.ParamExp); !isExpansion || word == nil || u.needsNoQuotes() {
 		return ""
@@ -125,6 +127,36 @@ func (t *template) expectsSplitting(u *use) string {
 		if e := t.task.Expr(u.reference); e != nil && makesWords().MatchString(e.Source) && (len(word.Parts) == 1 || strings.Contains(e.Source, "%{")) {
 			return "is one argument, even if it is empty or has spaces: put it in double quotes if that is intended, or else " + split
 		}
+	case *syntax.ArrayElem:
+	default:
+		return t.expectsExpansion(spec, u, homeDirectory())
+	}
+	if u.reference == "shard.items" {
+		return "is one argument, a list in JSON: put it in double quotes if that is intended, or use shard.item"
+	}
+	return t.expectsExpansion(spec, u, expandable())
+}
+
+var (
+	homeDirectory = lazyregexp.New(`^~(?:/|$)`)
+	// expandable matches a value that looks like a pattern for files, a home directory or a list of options.
+	expandable = lazyregexp.New(`\*|^~(?:/|$)|^-\S+ \S`)
+)
+
+// expectsExpansion returns the problem of an unquoted use for which the job itself has a value that matches a pattern, or "".
+func (t *template) expectsExpansion(spec *model.JobSpec, u *use, pattern *regexp.Regexp) string {
+	var values []string
+	if name, ok := model.ParamReference(u.reference); ok && spec.Param(name) != nil {
+		p := spec.Param(name)
+		if values = p.OneOf; len(values) == 0 && p.Default != nil {
+			values = []string{*p.Default}
+		}
+	} else if u.reference == "shard.item" && t.task.Shards != nil {
+		values = t.task.Shards.Items
+	}
+	if i := slices.IndexFunc(values, pattern.MatchString); i >= 0 {
+		return fmt.Sprintf("is one value, so the shell does not expand %.64q: put it in double quotes if that is intended, or else pass it in env, "+
+			"as in env = { WORDS = … }, and write $WORDS without quotes; write a full path instead of ~", values[i])
 	}
 	return ""
 }

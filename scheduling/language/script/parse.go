@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -28,6 +30,16 @@ func Parse(code string, language syntax.LangVariant) (*syntax.File, error) {
 		return nil, errTooLong
 	}
 	return syntax.NewParser(syntax.Variant(language), syntax.KeepComments(true)).Parse(shallowReader{strings.NewReader(code)}, "")
+}
+
+// statementsOf returns the statements of a task's script, with a plain word for each reference. It returns nil if the script
+// cannot be parsed.
+func statementsOf(text string) []*syntax.Stmt {
+	code, _ := model.ExpandText(text, func(string) (string, error) { return "x", nil }, len(text)) // Validate reports an error
+	if file, err := Parse(code, syntax.LangBash); err == nil {
+		return file.Stmts
+	}
+	return nil
 }
 
 // A shallowReader fails once the shell parser has recursed too deeply. The parser has no such limit, and servers parse the

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"mvdan.cc/sh/v3/syntax"
-
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -35,6 +33,7 @@ func Refusals(spec *model.JobSpec) (errs []*model.FieldError) {
 			refuse("command", checkShebang(task))
 			refuse("command", checkBackground(task))
 			refuse("command", checkSubstitutions(task))
+			refuse("command", checkHiddenFailures(task))
 			refuse("command", checkReferences(spec, task))
 		} else {
 			refuse("args", checkReferences(spec, task))
@@ -67,12 +66,7 @@ func checkBackground(task *model.Task) error {
 	if !strings.Contains(strings.ReplaceAll(strings.ReplaceAll(text, "&&", ""), ">&", ""), "&") || strings.Contains(text, "wait") || !model.IsShell(interpreter[0]) {
 		return nil
 	}
-	code, _ := model.ExpandText(text, func(string) (string, error) { return "x", nil }, len(text)) // Validate reports an error
-	file, err := Parse(code, syntax.LangBash)
-	if err != nil {
-		return nil //nolint:nilerr // the parser rejects some valid scripts
-	}
-	for _, stmt := range slices.Backward(file.Stmts) {
+	for _, stmt := range slices.Backward(statementsOf(text)) {
 		if stmt.Background {
 			return fmt.Errorf("the script ends as soon as it has started line %d with &, and rota then kills that command: "+
 				"remove the &, or start a service with your init system", stmt.Pos().Line())
@@ -125,7 +119,7 @@ func checkReferences(spec *model.JobSpec, task *model.Task) error {
 	}
 	for i := range t.uses {
 		u := &t.uses[i]
-		if problem := t.expectsSplitting(u); problem != "" {
+		if problem := t.expectsSplitting(spec, u); problem != "" {
 			return t.errorAt(u, problem)
 		}
 		if evaluator := u.evaluator(); evaluator != "" && mayBeCode(spec, task, u.reference) {

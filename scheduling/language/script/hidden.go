@@ -1,0 +1,155 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file finds the common forms in which bash ignores a failure in spite of its option -e.
+
+var (
+	// reliable commands practically never fail, or their failure has no consequence.
+	reliable = strings.Fields("echo printf true : yes date sleep pwd hostname whoami id env uname nproc logger umask ulimit set unset shift trap shopt wait " +
+		"exit return exec break continue read . source basename dirname seq expr mktemp")
+	// conditions are the commands whose failure is an answer.
+	conditions = strings.Fields("test [ grep egrep pgrep command which type hash mountpoint cmp diff ping")
+	// mayHide spares most scripts the parser.
+	mayHide = lazyregexp.New("&&|\\b(?:export|local|declare|readonly|for)\\b.*(?:\\$\\(|`)|\\bwait\\b")
+)
+
+// MayFail reports whether a statement does work that can fail.
+func MayFail(stmt *syntax.Stmt) bool {
+	name := programOf(stmt)
+	isText := name == "cat" && slices.ContainsFunc(stmt.Redirs, func(r *syntax.Redirect) bool { return r.Hdoc != nil })
+	return !isText && !slices.Contains(reliable, name)
+}
+
+// endsOf returns the first and the last command of a pipe. Any other statement is both.
+func endsOf(stmt *syntax.Stmt) (first, last *syntax.Stmt) {
+	pipe, ok := stmt.Cmd.(*syntax.BinaryCmd)
+	if !ok || pipe.Op != syntax.Pipe {
+		return stmt, stmt
+	}
+	first, _ = endsOf(pipe.X)
+	return first, pipe.Y
+}
+
+// programOf returns the program of a simple command, or "".
+func programOf(stmt *syntax.Stmt) string {
+	if words := Words(stmt.Cmd); len(words) > 0 && words[0] != "" {
+		return path.Base(words[0])
+	}
+	return ""
+}
+
+// maxHidden bounds the number of places that one error names.
+const maxHidden = 10
+
+// hiddenFailures describes the places in a script that hide a failure.
+type hiddenFailures []string
+
+// checkHiddenFailures refuses a script for the default shell that would continue after a failure, unless it asks for that.
+func checkHiddenFailures(task *model.Task) error {
+	if task.Shell != model.DefaultShell || !strings.ContainsAny(task.Command, "&(`") || !mayHide().MatchString(task.Command) || strings.Contains(task.Command, "set +e") {
+		return nil
+	}
+	var found hiddenFailures
+	stmts := statementsOf(task.Command)
+	if !strings.Contains(task.Command, "$?") {
+		found.inAndLists(stmts, true)
+	}
+	for _, stmt := range stmts {
+		syntax.Walk(stmt, found.visit)
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return errors.New(strings.Join(found[:min(len(found), maxHidden)], "; ") + `; to continue on purpose, add || true to the command`)
+}
+
+// add records a statement if it can fail. In a pipe, only the first command counts, because filters rarely fail.
+func (h *hiddenFailures) add(stmt *syntax.Stmt, fix string) {
+	first, _ := endsOf(stmt)
+	if name := programOf(first); name != "" && MayFail(first) {
+		*h = append(*h, fmt.Sprintf("the script would continue if %.64s on line %d fails: %s", name, stmt.Pos().Line(), fix))
+	}
+}
+
+// inAndLists finds the commands before && in a list of statements. lastCounts is true if a failure of the last statement
+// stops the script.
+func (h *hiddenFailures) inAndLists(stmts []*syntax.Stmt, lastCounts bool) {
+	for i, stmt := range stmts {
+		counts := lastCounts && i == len(stmts)-1
+		switch cmd := stmt.Cmd.(type) {
+		case *syntax.BinaryCmd:
+			if cmd.Op == syntax.AndStmt && !counts && !stmt.Background {
+				h.inOperands(cmd.X)
+			} else if cmd.Op == syntax.Pipe { // each part is a subshell, whose result counts
+				h.inAndLists([]*syntax.Stmt{cmd.Y}, true)
+			}
+		case *syntax.ForClause:
+			h.inAndLists(cmd.Do, false)
+		case *syntax.WhileClause:
+			h.inAndLists(cmd.Do, false)
+		case *syntax.IfClause:
+			for branch := cmd; branch != nil; branch = branch.Else {
+				h.inAndLists(branch.Then, counts)
+			}
+		case *syntax.Block:
+			h.inAndLists(cmd.Stmts, counts)
+		case *syntax.Subshell:
+			h.inAndLists(cmd.Stmts, true)
+		case *syntax.FuncDecl:
+			h.inAndLists([]*syntax.Stmt{cmd.Body}, true)
+		}
+	}
+}
+
+// inOperands adds the first command of a chain of && that can fail.
+func (h *hiddenFailures) inOperands(stmt *syntax.Stmt) {
+	if chain, ok := stmt.Cmd.(*syntax.BinaryCmd); ok && chain.Op == syntax.AndStmt {
+		before := len(*h)
+		if h.inOperands(chain.X); len(*h) > before {
+			return
+		}
+		stmt = chain.Y
+	}
+	if _, last := endsOf(stmt); !stmt.Negated && !slices.Contains(conditions, programOf(last)) {
+		h.add(stmt, "put each command of the && on its own line, or end the line with || exit")
+	}
+}
+
+// visit finds declarations and loops that take the output of a command, and wait without arguments.
+func (h *hiddenFailures) visit(node syntax.Node) bool {
+	switch node := node.(type) {
+	case *syntax.DeclClause:
+		h.inSubstitutions(node, "assign the value first, and declare the variable afterwards")
+	case *syntax.WordIter:
+		h.inSubstitutions(node, "assign its output to a variable before the loop")
+	case *syntax.BinaryCmd:
+		return node.Op != syntax.OrStmt
+	case *syntax.CallExpr:
+		if slices.Equal(Words(node), []string{"wait"}) {
+			*h = append(*h, fmt.Sprintf("wait on line %d succeeds even if a command in the background fails: keep each $! in a variable, and write wait $pid for each", node.Pos().Line()))
+		}
+	}
+	return true
+}
+
+func (h *hiddenFailures) inSubstitutions(node syntax.Node, fix string) {
+	syntax.Walk(node, func(node syntax.Node) bool {
+		substitution, ok := node.(*syntax.CmdSubst)
+		if ok && len(substitution.Stmts) == 1 {
+			h.add(substitution.Stmts[0], fix)
+		}
+		return !ok
+	})
+}
