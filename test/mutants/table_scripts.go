@@ -15,6 +15,12 @@ var scriptMutants = []mutant{
 		test:    "^TestAReferenceIsExactlyItsValue$", in: "./scheduling/language/script",
 	},
 	{
+		name: "arithmetic-runs-params", breaks: "a script may compute with a copy of an operator's parameter.",
+		promise: "an operator's value does not become a command.",
+		edits:   []edit{{"scheduling/language/script/arithmetic.go", "\taddCopies(foreign, stmts)\n", ""}},
+		test:    "^TestRefusedScripts$", in: "./scheduling/language/script",
+	},
+	{
 		name: "evaluated-reference-accepted", breaks: "a parameter may be an argument of eval.",
 		promise: "a reference is refused where a shell would evaluate it.",
 		edits:   []edit{{"scheduling/language/script/evaluated.go", `words[0] == "eval" || `, ``}},

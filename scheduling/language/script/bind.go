@@ -2,6 +2,7 @@ package script
 
 import (
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -89,7 +90,7 @@ func (t *template) quotesFor(u *use) (before, after string) {
 		return `"`, `"`
 	case *syntax.SglQuoted:
 		// In "${NAME:-'text'}", the single quotes are ordinary characters. So is the $ of $'text' for dash.
-		if _, inExpansion := u.ancestor(2).(*syntax.ParamExp); inExpansion || node.Dollar && t.mayBeDash() {
+		if _, inExpansion := u.ancestor(2).(*syntax.ParamExp); inExpansion || node.Dollar && mayBeDash(t.shell) {
 			return "", ""
 		}
 		if node.Dollar {
@@ -100,7 +101,7 @@ func (t *template) quotesFor(u *use) (before, after string) {
 	return "", ""
 }
 
-func (t *template) mayBeDash() bool { return t.shell == "sh" || t.shell == "dash" }
+func mayBeDash(shell string) bool { return path.Base(shell) == "sh" || path.Base(shell) == "dash" }
 
 // quotedDelimiter matches the delimiter of a here-document that is still one word without its quotes.
 var quotedDelimiter = lazyregexp.New(`^['"\\](\w[\w.-]*)['"]?$`)

@@ -14,7 +14,7 @@ import (
 // jobOf returns an applied job with one task and some parameters.
 func jobOf(task model.Task) *model.JobSpec {
 	task.Name = "t"
-	params := []model.Param{{Name: "v"}, {Name: "w"}, {Name: "glob", Default: new("*.tmp")}, {Name: "n", Type: model.ParamNumber}, {Name: "mode", OneOf: []string{"a", "b"}}}
+	params := []model.Param{{Name: "v"}, {Name: "w"}, {Name: "flags", Default: new("")}, {Name: "glob", Default: new("*.tmp")}, {Name: "n", Type: model.ParamNumber}, {Name: "mode", OneOf: []string{"a", "b"}}}
 	return (&model.JobSpec{Namespace: model.DefaultNamespace, Name: "j", Params: params, Tasks: []model.Task{task}}).WithDefaults()
 }
 

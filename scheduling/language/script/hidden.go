@@ -17,7 +17,7 @@ import (
 
 var (
 	// reliable commands practically never fail, or their failure has no consequence.
-	reliable = strings.Fields("echo printf true : yes date sleep pwd hostname whoami id env uname nproc logger umask ulimit set unset shift trap shopt wait " +
+	reliable = strings.Fields("true : yes date sleep pwd hostname whoami id env uname nproc logger umask ulimit set unset shift trap shopt wait " +
 		"exit return exec break continue read . source basename dirname seq expr mktemp")
 	// conditions are the commands whose failure is an answer.
 	conditions = strings.Fields("test [ grep egrep pgrep command which type hash mountpoint cmp diff ping")
@@ -27,9 +27,13 @@ var (
 
 // MayFail reports whether a statement does work that can fail.
 func MayFail(stmt *syntax.Stmt) bool {
+	return !isText(stmt) && !slices.Contains(reliable, programOf(stmt))
+}
+
+// isText reports whether a statement only prints a text of the script.
+func isText(stmt *syntax.Stmt) bool {
 	name := programOf(stmt)
-	isText := name == "cat" && slices.ContainsFunc(stmt.Redirs, func(r *syntax.Redirect) bool { return r.Hdoc != nil })
-	return !isText && !slices.Contains(reliable, name)
+	return name == "echo" || name == "printf" || name == "cat" && slices.ContainsFunc(stmt.Redirs, func(r *syntax.Redirect) bool { return r.Hdoc != nil })
 }
 
 // endsOf returns the first and the last command of a pipe. Any other statement is both.

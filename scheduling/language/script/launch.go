@@ -19,11 +19,14 @@ type Launch struct {
 // reportFailure is the trap that names the command at which a script stops. It is one line, because LINENO would count
 // further ones, and it hides itself from set -x. proc.Result.ErrorLine recognizes its message.
 const reportFailure = `{ _rota_status=$? _rota_pipe=${PIPESTATUS[*]}; if [[ $- == *e* && $BASH_SUBSHELL == 0 ]]; then ` +
-	`_rota_detail=${BASH_COMMAND%%$'\n'*}; _rota_detail=${_rota_detail:0:100}; ` +
+	`_rota_detail=${BASH_COMMAND%%$'\n'*}; ` +
 	`if [[ $_rota_pipe == *' '* ]]; then _rota_detail="the commands of the pipe ended with $_rota_pipe"; fi; ` +
 	`if [[ $_rota_status == 141 ]]; then _rota_detail='a command was stopped because the next one in its pipe, such as head or grep -q, had stopped reading; ` +
 	`if that is intended, write set +o pipefail before that line'; fi; ` +
 	`echo "rota: line $LINENO of the script failed with status $_rota_status: $_rota_detail" >&3; fi; } 3>&2 2>/dev/null`
+
+// stopInSubstitutions makes -e apply inside $(…), as it does in other shells. Versions of bash before 4.4 lack the option.
+const stopInSubstitutions = "shopt -s inherit_errexit 2>/dev/null || :; "
 
 // LaunchOf returns how to start a task of the shell driver whose references have been expanded.
 func LaunchOf(job string, task *model.Task) Launch {
@@ -32,7 +35,7 @@ func LaunchOf(job string, task *model.Task) Launch {
 	// A single command needs no trap. Without one, bash replaces itself with the command, whose signals rota then sees.
 	if task.Shell == model.DefaultShell && strings.ContainsAny(strings.TrimSpace(code), "\n;|&") {
 		// The trap is on the script's first line, so that the numbers of all lines stay.
-		code, launch.Env = `set -E; trap "$ROTA_ON_ERROR" ERR; `+code, []string{"ROTA_ON_ERROR=" + reportFailure}
+		code, launch.Env = stopInSubstitutions+`set -E; trap "$ROTA_ON_ERROR" ERR; `+code, []string{"ROTA_ON_ERROR=" + reportFailure}
 	}
 	switch {
 	case input.Shebang(code) != nil:

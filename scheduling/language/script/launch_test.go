@@ -21,6 +21,8 @@ var launches = []struct {
 	{code: "yes | head -1", stdout: "y", status: 141, stderr: "set +o pipefail"},
 	{code: "f() {\n  false\n}\nf\necho reached", status: 1, stderr: "line 2 of the script"},
 	{code: "# comment\nx=$(false)\necho reached", status: 1, stderr: "line 2 of the script"},
+	{code: "x=$(false; echo made)\necho reached", status: 1, stderr: "line 1 of the script"},
+	{code: "true\nfalse " + strings.Repeat("x", 200) + "end", status: 1, stderr: "xend"}, // a secret that is cut would not be masked
 	{code: "set +e\nfalse\necho reached", stdout: "reached"},
 	{code: "set +o pipefail +u\nyes | head -1\necho $UNSET", stdout: "y"},
 	{code: "false || true\nif false; then :; fi\necho $(false) reached", stdout: "reached"},
@@ -65,6 +67,15 @@ func TestPortableScriptsBehaveAlike(t *testing.T) {
 		if strings.TrimSpace(got.stdout) != c.stdout || (got.status == 0) != (c.status == 0) {
 			t.Errorf("%q: %+v", c.code, got)
 		}
+	}
+}
+
+func TestAPortableScriptCanGetAnotherReference(t *testing.T) {
+	spec := jobOf(shellTask("", "echo ${run.id}"))
+	Portable(spec)
+	spec.Tasks[0].Command += " ${params.v}"
+	if got := run(t, spec.WithDefaults(), map[string]string{"run.id": "7", "params.v": "a"}); got.stdout != "7 a\n" {
+		t.Errorf("%+v", got)
 	}
 }
 

@@ -65,6 +65,20 @@ func Words(node syntax.Node) (words []string) {
 	return words
 }
 
+// walk calls visit for each node of a tree, with the path from the root to that node. visit must not keep the path.
+func walk(root syntax.Node, visit func(ancestors []syntax.Node)) {
+	var stack []syntax.Node
+	syntax.Walk(root, func(node syntax.Node) bool {
+		if node == nil {
+			stack = stack[:len(stack)-1]
+		} else {
+			stack = append(stack, node)
+			visit(stack)
+		}
+		return true
+	})
+}
+
 func start(node syntax.Node) int { return int(node.Pos().Offset()) }
 
 func end(node syntax.Node) int { return int(node.End().Offset()) }

@@ -28,7 +28,7 @@ func Portable(spec *model.JobSpec) {
 		switch *task = *bound; task.Shell {
 		case model.DefaultShell:
 			program, options, _ := strings.Cut(task.Shell, " ")
-			task.Shell, task.Command = program, "set "+options+"; "+task.Command
+			task.Shell, task.Command = program, "set "+options+"; "+stopInSubstitutions+task.Command
 		case model.ShebangShell:
 			moveIntoFile(spec, task)
 		}

@@ -41,14 +41,18 @@ func newTemplate(task *model.Task) (*template, error) {
 	}
 	t := &template{task: task, shell: path.Base(interpreter[0]), env: map[string]string{}}
 	var code strings.Builder
-	variables := map[string]string{}
+	variables, number := map[string]string{}, 0
 	for _, span := range spans {
 		if !span.Ref {
 			code.WriteString(span.Text)
 			continue
 		}
 		if variables[span.Text] == "" {
-			variables[span.Text] = fmt.Sprintf("ROTA_VALUE_%d", len(variables)+1)
+			for isTaken := true; isTaken; { // Portable leaves such names in the task's Env
+				number++
+				variables[span.Text] = fmt.Sprintf("ROTA_VALUE_%d", number)
+				_, isTaken = task.Env[variables[span.Text]]
+			}
 			t.env[variables[span.Text]] = "${" + span.Text + "}"
 		}
 		// With the question mark, a script that has lost its environment, as under sudo, fails instead of using empty text.
@@ -73,17 +77,10 @@ func (t *template) locate() error {
 	if err != nil {
 		return fmt.Errorf("rota cannot parse the script (%w), and so cannot quote %s in it: if the script is right, %s", err, t.shown(&t.uses[0]), t.useEnv(&t.uses[0]))
 	}
-	var stack []syntax.Node
-	syntax.Walk(file, func(node syntax.Node) bool {
-		if node == nil {
-			stack = stack[:len(stack)-1]
-			return true
+	walk(file, func(ancestors []syntax.Node) {
+		for _, u := range t.usesOf(ancestors[len(ancestors)-1]) {
+			u.ancestors = slices.Clone(ancestors)
 		}
-		stack = append(stack, node)
-		for _, u := range t.usesOf(node) {
-			u.ancestors = slices.Clone(stack)
-		}
-		return true
 	})
 	for i := range t.uses {
 		if u := &t.uses[i]; u.ancestors == nil {

@@ -29,17 +29,14 @@ func Refusals(spec *model.JobSpec) (errs []*model.FieldError) {
 		for _, name := range slices.Sorted(maps.Keys(task.Env)) {
 			refuse("env", checkLength("the variable "+name, name+"="+task.Env[name]))
 		}
+		attribute, checks := "args", []error{checkReferences(spec, task), checkArithmetic(spec, task), checkBackground(task), checkSubstitutions(task)}
 		if task.DriverKind().Shell {
-			refuse("command", checkShebang(task))
-			refuse("command", checkBackground(task))
-			refuse("command", checkSubstitutions(task))
-			refuse("command", checkHiddenFailures(task))
-			refuse("command", checkReferences(spec, task))
+			attribute, checks = "command", append(checks, checkShebang(task), checkHiddenFailures(task))
 		} else {
-			refuse("args", checkReferences(spec, task))
-			refuse("args", checkBackground(task))
-			refuse("args", checkSubstitutions(task))
-			refuse("args", checkArguments(spec, task))
+			checks = append(checks, checkArguments(spec, task))
+		}
+		for _, err := range checks {
+			refuse(attribute, err)
 		}
 	}
 	return errs
@@ -124,8 +121,8 @@ func checkReferences(spec *model.JobSpec, task *model.Task) error {
 		}
 		if evaluator := u.evaluator(); evaluator != "" && mayBeCode(spec, task, u.reference) {
 			fix := t.useEnv(u)
-			if evaluator == "arithmetic" {
-				fix = `give a param type = "number", convert the value with tonumber, or ` + fix
+			if evaluator == arithmetic {
+				fix = useNumber
 			}
 			return t.errorAt(u, fmt.Sprintf("is in %s, where a shell would run commands in its value: %s", evaluator, fix))
 		}

@@ -44,33 +44,48 @@ func TestRefusedScripts(t *testing.T) {
 		"export V=\"v$(cat version)\"\nf() { local x=$(ls | sort); }": "cat on line 1 fails: assign the value first, and declare the variable afterwards; the script would continue if ls on line 2",
 		"for f in $(ls in); do load $f; done":                         "ls on line 1 fails",
 		"a & b & wait":                                                "write wait $pid",
+		"echo $((ROTA_PARAM_V * 24))":                                 "$ROTA_PARAM_V on line 1 of the script is in arithmetic",
+		"((ROTA_PARAM_V > 1))":                                        "is in arithmetic",
+		"b=$a\na=\"x${params.v}\"\n[[ $b -gt 3 ]]":                    "$b on line 3",
+		"read -r a b <<< $COUNT; echo $${PWD:0:b}":                    "$b on line 1",
+		"for i in $ROTA_PARAM_V; do let i++; done":                    "$i on line 1",
+		`echo "load ${params.v}" | sudo sh`:                           "the input of sh",
+		"bash -s x <<END\nload ${params.v}\nEND":                      "the input of bash",
+		"rsync ${params.flags} a b":                                   "even if it is empty",
 
-		`find . -name "${params.glob}"; x=${params.glob}`:                                                 "",
-		"grep -q a b && load\n[[ -e a ]] && load\n! ls a && load\ncd /a && load || exit\ncd /srv && load": "",
-		"if cd a && load; then cd b && load; fi":                                                          "",
-		"(cd a && load)\nf() { cd b && load; }\nf":                                                        "",
-		"cd a && load\nstatus=$?":                                                                         "",
-		"set +e\ncd a && load\nexport V=$(cat a)":                                                         "",
-		"export D=$(date +%F) V=$(cat a || true) W=$(echo a | tr a b); ls | grep -q a && load; for i in $(seq 3); do :; done":                          "",
-		"#!/bin/bash\ncd a && load\nload":                                                                 "",
-		`sh -c 'load "$1"' sh ${params.v}`:                                                                "",
-		`eval "load ${params.mode} ${run.id}"`:                                                            "",
-		"echo $((${params.n} + ${shard.index}))":                                                          "",
-		"[ ${params.v} -gt 1 ]":                                                                           "",
-		`for f in "${params.v}" ${params.w}/*; do :; done`:                                                "",
-		"if true; then load":                                                                              "",
-		"a & x=$!; b & wait $x $!":                                                                        "",
-		"a && b 2>&1":                                                                                     "",
-		"echo '$(DB_NAME)' > Makefile":                                                                    "",
+		`echo $((ROTA_PARAM_N + $${#ROTA_PARAM_V})); [[ -v ROTA_PARAM_V && $ROTA_PARAM_V == a ]]; [ "$ROTA_PARAM_V" -gt 1 ]`: "",
+		`n=$(wc -l < "$ROTA_PARAM_V"); declare -A m; m[$ROTA_PARAM_V]=$((n + 1))`:                                            "",
+		"#!/bin/sh\necho $((ROTA_PARAM_V))": "",
+		`curl ${params.v} | sh; echo ${params.v} | sh load.sh; rsync "${params.flags}" a${params.flags}`:                      "",
+		`find . -name "${params.glob}"; x=${params.glob}`:                                                                     "",
+		"grep -q a b && load\n[[ -e a ]] && load\n! ls a && load\ncd /a && load || exit\ncd /srv && load":                     "",
+		"if cd a && load; then cd b && load; fi":                                                                              "",
+		"(cd a && load)\nf() { cd b && load; }\nf":                                                                            "",
+		"cd a && load\nstatus=$?":                                                                                             "",
+		"set +e\ncd a && load\nexport V=$(cat a)":                                                                             "",
+		"export D=$(date +%F) V=$(cat a || true) W=$(echo a | tr a b); ls | grep -q a && load; for i in $(seq 3); do :; done": "",
+		"#!/bin/bash\ncd a && load\nload":                                                                                     "",
+		`sh -c 'load "$1"' sh ${params.v}`:                                                                                    "",
+		`eval "load ${params.mode} ${run.id}"`:                                                                                "",
+		"echo $((${params.n} + ${shard.index}))":                                                                              "",
+		"[ ${params.v} -gt 1 ]":                                                                                               "",
+		`for f in "${params.v}" ${params.w}/*; do :; done`:                                                                    "",
+		"if true; then load":                                                                                                  "",
+		"a & x=$!; b & wait $x $!":                                                                                            "",
+		"a && b 2>&1":                                                                                                         "",
+		"echo '$(DB_NAME)' > Makefile":                                                                                        "",
 	} {
 		task := shellTask("", code)
-		task.Env = map[string]string{"DB_NAME": "shop"}
+		task.Env = map[string]string{"DB_NAME": "shop", "COUNT": "${tasks.a.output}"}
 		expectRefusal(t, task, want)
 	}
 }
 
 func TestRefusedTasks(t *testing.T) {
 	long := strings.Repeat("x", MaxArgument+1)
+	glued := shellTask("", "purge /data${expr.0}")
+	glued.Exprs = []model.Expr{{Source: `params.n == 1 ? " --dry-run" : ""`}}
+	expectRefusal(t, glued, "is one argument")
 	expectRefusal(t, shellTask("/bin/sh", "#!/usr/bin/env python3\nload()"), "remove one of them")
 	expectRefusal(t, shellTask("/bin/bash", "#!/usr/bin/env bash\nload"), "")
 	expectRefusal(t, shellTask("", "echo ${run.id} "+long), "longer than 128 KiB")
