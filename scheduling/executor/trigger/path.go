@@ -15,8 +15,10 @@ import (
 )
 
 const (
-	// longestWrite bounds the wait for changed files that are open for writing, because a program may never close its file.
+	// A program may never close its file, so the wait for an open file ends after longestWrite, or once the file has not
+	// changed for longestPause.
 	longestWrite = time.Hour
+	longestPause = 15 * time.Minute
 	// A file that is complete waits for the others to be quiet for so many times the delay, and at least for leastHold.
 	holdFactor = 10
 	leastHold  = time.Minute
@@ -25,9 +27,9 @@ const (
 // pathSource reports files that are new or changed, once they are quiet and closed. Files that go away are no event.
 type pathSource struct {
 	list func(context.Context) (map[string]stamp, error)
-	// beingWritten reports whether one of the files is open for writing.
-	beingWritten func(ctx context.Context, names []string) (bool, error)
-	quiet        time.Duration
+	// writers returns the descriptors through which each of the files is open for writing.
+	writers func(ctx context.Context, names []string) (map[string][]string, error)
+	quiet   time.Duration
 	// writingSince is when a report was first put off for such a file, or zero.
 	writingSince time.Time
 	// files is what the last look found, nil before the first; changed is when a look last found a difference.
@@ -43,13 +45,16 @@ type pathSource struct {
 type file struct {
 	stamp
 	since time.Time
+	// keptOpen has the descriptors that were still open when the file was last reported. While one of them is, the file
+	// is a log or a database, and its changes do not wait.
+	keptOpen []string
 }
 
 func newPathSource(path string, delay time.Duration, as asOwner) *pathSource {
 	return &pathSource{
 		list: func(ctx context.Context) (map[string]stamp, error) { return listWithin(ctx, path, as) },
-		beingWritten: func(ctx context.Context, names []string) (bool, error) {
-			return within(ctx, func() (bool, error) { return anyOpenForWriting(names), nil })
+		writers: func(ctx context.Context, names []string) (map[string][]string, error) {
+			return within(ctx, func() (map[string][]string, error) { return writersOf(names), nil })
 		},
 		quiet: cmp.Or(delay, time.Duration(model.StoredPathDelay)),
 	}
@@ -67,10 +72,14 @@ func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, 
 	if p.files == nil && isDigestWithoutTarget(logged, stamps) {
 		p.loggedAt = now // an older version has reported this state, without the target of its link
 	}
+	isFirst := p.files == nil
 	p.take(stamps, now)
 	if logged == p.digest {
 		p.loggedAt, p.writingSince = now, time.Time{}
-		return nil, false, nil
+		if isFirst { // this state was reported before a restart
+			err = p.recallWriters(ctx)
+		}
+		return nil, false, err
 	}
 	s, changed, oldest := p.news(now)
 	if now.Sub(p.changed) < p.quiet && now.Sub(oldest) < max(holdFactor*p.quiet, leastHold) {
@@ -85,14 +94,43 @@ func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, 
 
 // waitsForWriter reports whether a report must be put off because one of the changed files is still being written.
 func (p *pathSource) waitsForWriter(ctx context.Context, changed []string, now time.Time) (bool, error) {
-	if !p.writingSince.IsZero() && now.Sub(p.writingSince) >= longestWrite {
-		return false, nil
+	writers, err := p.writers(ctx, changed)
+	if err != nil {
+		return false, err
 	}
-	waits, err := p.beingWritten(ctx, changed)
-	if waits && p.writingSince.IsZero() {
-		p.writingSince = now
+	if slices.ContainsFunc(changed, func(name string) bool { return p.files[name].isUnfinished(writers[name], now) }) {
+		if p.writingSince.IsZero() {
+			p.writingSince = now
+		}
+		if now.Sub(p.writingSince) < longestWrite {
+			return true, nil
+		}
 	}
-	return waits, err
+	p.noteWriters(changed, writers)
+	return false, nil
+}
+
+// isUnfinished reports whether a file with these writers is expected to be closed.
+func (f file) isUnfinished(writers []string, now time.Time) bool {
+	isKeptOpen := slices.ContainsFunc(writers, func(descriptor string) bool { return slices.Contains(f.keptOpen, descriptor) })
+	return len(writers) > 0 && !isKeptOpen && now.Sub(time.Unix(0, f.changed)) < longestPause
+}
+
+// recallWriters notes the writers of all files.
+func (p *pathSource) recallWriters(ctx context.Context) error {
+	names := slices.Sorted(maps.Keys(p.files))
+	writers, err := p.writers(ctx, names)
+	p.noteWriters(names, writers)
+	return err
+}
+
+// noteWriters records which descriptors have outlasted a report of the files.
+func (p *pathSource) noteWriters(names []string, writers map[string][]string) {
+	for _, name := range names {
+		f := p.files[name]
+		f.keptOpen = writers[name]
+		p.files[name] = f
+	}
 }
 
 // take notes what a look has found.
@@ -103,7 +141,7 @@ func (p *pathSource) take(stamps map[string]stamp, now time.Time) {
 	files := make(map[string]file, len(stamps))
 	for name, s := range stamps {
 		if files[name] = p.files[name]; files[name].stamp != s {
-			files[name] = file{s, now}
+			files[name] = file{s, now, p.files[name].keptOpen}
 		}
 	}
 	p.files, p.digest, p.changed = files, digestOf(stamps), now

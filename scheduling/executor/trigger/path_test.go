@@ -19,8 +19,8 @@ type scene struct {
 	source *pathSource
 	files  map[string]stamp
 	logged string
-	// open is the name of a file that is open for writing.
-	open string
+	// open is the name of a file that is open for writing, through that descriptor.
+	open, descriptor string
 	// lost: reports do not arrive. events counts those that have, and would start a run.
 	lost   bool
 	events int
@@ -38,7 +38,9 @@ func inScene(t *testing.T, delay time.Duration, play func(*scene)) {
 func (s *scene) restart(delay time.Duration) {
 	s.source = newPathSource("", delay, nil)
 	s.source.list = func(context.Context) (map[string]stamp, error) { return maps.Clone(s.files), nil }
-	s.source.beingWritten = func(_ context.Context, names []string) (bool, error) { return slices.Contains(names, s.open), nil }
+	s.source.writers = func(context.Context, []string) (map[string][]string, error) {
+		return map[string][]string{s.open: {s.descriptor}}, nil
+	}
 }
 
 func (s *scene) write(name string) {
@@ -100,7 +102,28 @@ func TestAChangeWaitsWhileItsFileIsOpenForWriting(t *testing.T) {
 	})
 }
 
-func TestAnyOpenForWriting(t *testing.T) {
+func TestAFileThatIsKeptOpenWaitsOnlyOnce(t *testing.T) {
+	inScene(t, 0, func(s *scene) {
+		s.open = "data"
+		s.write("data")
+		s.pass(longestPause + time.Second)
+		s.want(1, "an open file has stopped changing")
+		s.write("data")
+		s.pass(3 * time.Second)
+		s.want(2, "its next change")
+		s.restart(0)
+		s.pass(time.Second)
+		s.write("data")
+		s.pass(3 * time.Second)
+		s.want(3, "a change after a restart")
+		s.descriptor = "upload"
+		s.write("data")
+		s.pass(10 * time.Minute)
+		s.want(3, "a pause in an upload over that file")
+	})
+}
+
+func TestWritersOf(t *testing.T) {
 	dir := t.TempDir()
 	writer, err := os.Create(dir + "/upload")
 	if err != nil {
@@ -112,11 +135,11 @@ func TestAnyOpenForWriting(t *testing.T) {
 	}
 	defer reader.Close()
 	for name, want := range map[string]bool{"upload": true, "link": true, "other/upload": false, "gone": false} {
-		if got := anyOpenForWriting([]string{filepath.Join(dir, name)}); got != want {
+		if got := len(writersOf([]string{filepath.Join(dir, name)})[filepath.Join(dir, name)]) > 0; got != want {
 			t.Errorf("%s is open for writing: %v", name, got)
 		}
 	}
-	if err := writer.Close(); err != nil || anyOpenForWriting([]string{dir + "/upload"}) {
+	if err := writer.Close(); err != nil || len(writersOf([]string{dir + "/upload"})) > 0 {
 		t.Errorf("a file that is only being read counts as open for writing (%v)", err)
 	}
 }
