@@ -60,7 +60,7 @@ func distinct(args []cty.Value) (cty.Value, error) {
 	return cty.TupleVal(kept), nil
 }
 
-// coalesceFunc returns the first argument that is neither null nor "".
+// coalesceFunc returns the first argument that is neither null nor "", or else a last argument of "".
 var coalesceFunc = function.New(&function.Spec{
 	VarParam: &function.Parameter{Name: "values", Type: cty.DynamicPseudoType, AllowNull: true, AllowDynamicType: true},
 	Type:     typeOf(coalesce),
@@ -68,8 +68,8 @@ var coalesceFunc = function.New(&function.Spec{
 })
 
 func coalesce(args []cty.Value) (cty.Value, error) {
-	for _, v := range args {
-		if !v.IsNull() && !(v.Type() == cty.String && v.AsString() == "") {
+	for i, v := range args {
+		if !v.IsNull() && (i == len(args)-1 || v.Type() != cty.String || v.AsString() != "") {
 			return v, nil
 		}
 	}

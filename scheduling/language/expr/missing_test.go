@@ -36,6 +36,8 @@ func TestAMissingValueIsAnErrorUnlessItIsHandled(t *testing.T) {
 		`true ? "cache/${tasks.skipped.output}" : "a"`: fails,
 		`false ? node.labels.x : "a"`:                  "a",
 		`coalesce(lower(node.labels.x), "a")`:          "a",
+		`coalesce(tasks.skipped.output, "")`:           "",
+		`coalesce(node.labels.x, node.zone)`:           fails,
 		`node.labels.x == "" ? "" : node.labels.x`:     "",
 		`lookup({ b = "c" }, node.labels.x, "a")`:      "a",
 	} {

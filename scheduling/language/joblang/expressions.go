@@ -25,7 +25,7 @@ var functions = sync.OnceValue(func() []*Entry {
 		function(`abs(-1)`, "Returns a number without its sign."),
 		function(`ceil(1.2)`, "Rounds a number up."),
 		function(`chomp("a\n")`, "Removes the line breaks at the end of a string."),
-		function(`coalesce("", "all")`, "Returns the first argument that is neither null nor empty."),
+		function(`coalesce("", "all")`, "Returns the first argument that is neither null nor empty. The last one may be empty."),
 		function(`concat(["a"], ["b"])`, "Joins lists."),
 		function(`contains(["a", "b"], "a")`, "Reports whether a list has an element."),
 		function(`dateadd(run.time, -1, "day")`, "Adds days, weeks, months, quarters or years, and keeps the local time of day."),

@@ -24,7 +24,7 @@ locals {
   json     = jsondecode("{")
   merge    = merge({}, "x")
   range    = range(5000)
-  coalesce = coalesce(null, "")
+  coalesce = coalesce("", null)
   element  = element([], 0)
   lists    = concat(["a"], "b")
   splat    = local.list[*].name
