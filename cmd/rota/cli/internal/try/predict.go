@@ -44,10 +44,11 @@ func (t *Trial) Predict() []Step {
 // prediction holds the values that are known before a run starts.
 type prediction struct {
 	*Trial
-	job   *model.JobSpec
-	run   *model.Run
-	zone  *time.Location
-	steps []Step
+	// applied is job with the defaults that a cluster would fill in.
+	job, applied *model.JobSpec
+	run          *model.Run
+	zone         *time.Location
+	steps        []Step
 	// states and outputs have an entry for each task whose result is known.
 	states  map[string]model.TaskState
 	outputs map[string]string
@@ -64,7 +65,7 @@ func (t *Trial) predictRun(steps []Step, job *model.JobSpec, run *model.Run) []S
 	if err != nil {
 		return append(steps, Step{Task: job.Name, Error: err.Error()})
 	}
-	p := &prediction{Trial: t, job: job, run: run, zone: zone, steps: steps, states: map[string]model.TaskState{}, outputs: map[string]string{}}
+	p := &prediction{Trial: t, job: job, applied: job.WithDefaults(), run: run, zone: zone, steps: steps, states: map[string]model.TaskState{}, outputs: map[string]string{}}
 	for _, task := range model.InOrder(job) {
 		step := Step{Task: t.nameOf(job, task)}
 		if err := p.addTask(task, step); err != nil {
@@ -148,7 +149,7 @@ func (p *prediction) addShards(task *model.Task, step Step) (err error) {
 
 // addWork adds the step of the current shard, and the steps of the job that it calls.
 func (p *prediction) addWork(task *model.Task, step Step) error {
-	bound, err := script.Bind(task)
+	bound, err := script.Bind(p.applied.Task(task.Name))
 	if err != nil {
 		return err
 	}

@@ -157,3 +157,26 @@ job "inner" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestAPredictedScriptGetsItsReferencesAsValues(t *testing.T) {
+	const source = `
+job "clean" {
+  param "dir" { default = "a b" }
+  task "rm" {
+    driver  = "shell"
+    command = "rm -r /srv/${params.dir} ${run.id}"
+  }
+}`
+	file, err := jobfile.Decode([]jobspec.Source{{Name: "jobs.hcl", Bytes: []byte(source)}}, nil, "team", t.Output())
+	if err != nil {
+		t.Fatal(err)
+	}
+	trial, err := New(file.Body(), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{"rm", `  rm -r /srv/"${ROTA_VALUE_1?}" "${ROTA_VALUE_2?}"`, "  env: ROTA_VALUE_1=a b", "  env: ROTA_VALUE_2=<run.id>"}
+	if diff := cmp.Diff(want, trial.Predict()[0].Lines()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
