@@ -36,7 +36,7 @@ var triggerOverlapDefault = appliedDefault{
 	},
 	spellOut: func(s *JobSpec) {
 		if s.queuesByDefault() {
-			s.RunOverlap = s.Overlap() // this is forbid if a schedule would inherit it
+			s.RunOverlap = s.Overlap() // the policy that its triggered runs have without this default
 		}
 	},
 }

@@ -238,7 +238,11 @@ func (v *validator) triggers(s *JobSpec) {
 			v.add(at, "the job already has this trigger")
 		}
 		if kinds := TriggerKinds(); !slices.Contains(kinds, t.Kind) {
-			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path", "call" and "repeat"`, t.Kind, input.Suggest(t.Kind, kinds))
+			hint := input.Suggest(t.Kind, kinds)
+			if t.Kind == "webhook" {
+				hint = ` A webhook is trigger "call".`
+			}
+			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path", "call" and "repeat"`, t.Kind, hint)
 			continue
 		}
 		v.triggerDelay(at+" delay", t)

@@ -14,7 +14,12 @@ import (
 // ParseList returns the items in a task's output, which has the given items_format. An empty format means JSON.
 func ParseList(b []byte, format string) ([]string, error) {
 	if format != model.ItemsLines && format != model.ItemsAuto {
-		return parseItems(input.Decode(b))
+		b = input.Decode(b)
+		items, err := parseItems(b)
+		if text := bytes.TrimSpace(b); err != nil && len(text) > 0 && text[0] != '[' && text[0] != '{' {
+			err = fmt.Errorf(`%w. For one item on each line, set items_format = "lines"`, err)
+		}
+		return items, err
 	}
 	b, err := input.Text(b)
 	if err != nil {

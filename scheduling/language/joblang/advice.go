@@ -27,6 +27,14 @@ func (e *Entry) adviceFor(name string) string {
 	return ""
 }
 
+// ValueAdvice returns a sentence with a leading space about a value that an attribute has in other tools, or "".
+func ValueAdvice(attribute, value string) string {
+	if attribute == "run_if" && value == "always" {
+		return ` For a task that always runs, write run_if = "all_done", run_if_stopped = true and a timeout.`
+	}
+	return ""
+}
+
 const (
 	inOrder = `Tasks run at the same time unless they have depends_on, so give each task that must wait depends_on = ["NAME", …] with the tasks before it.`
 	// importNomad follows the advice about the outermost blocks of a Nomad job.

@@ -69,3 +69,15 @@ func TestMistakesAreRefusedInHCLAndJSON(t *testing.T) {
 		})
 	}
 }
+
+func TestValuesOfOtherToolsGetAdvice(t *testing.T) {
+	for body, want := range map[string]string{
+		`trigger "webhook" {}; task "a" { command = "a" }`: `A webhook is trigger "call"`,
+		`task "a" {; command = "a"; run_if = "always"; }`:  `run_if = "all_done", run_if_stopped = true and a timeout`,
+	} {
+		_, diags := Decode([]Source{NewSource("j.hcl", []byte("job \"j\" {\n"+strings.ReplaceAll(body, ";", "\n")+"\n}\n"))}, Options{})
+		if !strings.Contains(diags.Error(), want) {
+			t.Errorf("%s: %v, want %s", body, diags, want)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 )
 
 // Summaries of what is wrong with a value.
@@ -50,7 +51,7 @@ func (f *fields) word(name string) string {
 		return ""
 	}
 	if accepted := f.lang.Child(name).Values; !slices.Contains(accepted, s) {
-		f.errorf(name, invalidValue, "%q is not a valid value for %s. Use one of: %s.", s, name, strings.Join(accepted, ", "))
+		f.errorf(name, invalidValue, "%q is not a valid value for %s. Use one of: %s.%s", s, name, strings.Join(accepted, ", "), joblang.ValueAdvice(name, s))
 		return ""
 	}
 	return s
