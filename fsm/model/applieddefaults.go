@@ -58,6 +58,16 @@ func (s *JobSpec) editableCopy() *JobSpec {
 	return &c
 }
 
+// ResultsFrom reports whether a job as clients see it is what a job of a file becomes with the defaults of its namespace,
+// which may be nil. It ignores secrets, because comparing them would let a caller test guesses.
+func (s *JobSpec) ResultsFrom(written *JobSpec, namespace *NamespaceDefaults) bool {
+	filled := *written
+	if namespace != nil {
+		namespace.Fill(&filled)
+	}
+	return s.Redacted().SameDefinition(filled.WithDefaults().Redacted())
+}
+
 // SameDefinition reports whether two jobs are equal, apart from omitted drivers and from what the cluster adds to
 // schedules.
 func (s *JobSpec) SameDefinition(other *JobSpec) bool {

@@ -66,19 +66,19 @@ func (s Subscription) Problem() string {
 	return ""
 }
 
-// StrictWarnings describes the first few values that break these rules. object points to a job or to
+// StrictProblems describes the first few values that break these rules. object points to a job or to
 // another declaration of a job file, and title names it.
-func StrictWarnings(title string, object any) (warnings []string) {
+func StrictProblems(title string, object any) (texts []string) {
 	const limit = 5
-	problems := strictProblems(reflect.ValueOf(object))
+	problems := problemsIn(reflect.ValueOf(object))
 	for _, problem := range problems[:min(len(problems), limit)] {
-		warnings = append(warnings, title+": "+strings.TrimLeft(problem, ".: "))
+		texts = append(texts, title+": "+strings.TrimLeft(problem, ".: "))
 	}
-	return warnings
+	return texts
 }
 
-// strictProblems checks a value and all values in it. Each result begins with a JSON path that is relative to v.
-func strictProblems(v reflect.Value) (problems []string) {
+// problemsIn checks a value and all values in it. Each result begins with a JSON path that is relative to v.
+func problemsIn(v reflect.Value) (problems []string) {
 	if v.IsZero() {
 		return nil
 	}
@@ -87,10 +87,10 @@ func strictProblems(v reflect.Value) (problems []string) {
 	}
 	switch v.Kind() {
 	case reflect.Pointer:
-		return strictProblems(v.Elem())
+		return problemsIn(v.Elem())
 	case reflect.Slice:
 		for i := range v.Len() {
-			for _, problem := range strictProblems(v.Index(i)) {
+			for _, problem := range problemsIn(v.Index(i)) {
 				problems = append(problems, indexed("", i)+problem)
 			}
 		}
@@ -99,7 +99,7 @@ func strictProblems(v reflect.Value) (problems []string) {
 			if v.Field(i).Type() == reflect.TypeFor[*WorkCalendar]() {
 				continue // a schedule's copy of a calendar can be large, and is checked where it is declared
 			}
-			for _, problem := range strictProblems(v.Field(i)) {
+			for _, problem := range problemsIn(v.Field(i)) {
 				name, _, _ := strings.Cut(v.Type().Field(i).Tag.Get("json"), ",")
 				problems = append(problems, strings.TrimSuffix("."+name, ".")+problem) // an embedded struct has no name
 			}

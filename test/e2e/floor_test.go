@@ -208,3 +208,21 @@ func TestTheFirstReleaseReturnsFromBelowTheFloor(t *testing.T) {
 		e.wantResult(old, n, "nodes -o json", 0, `"left"`)
 	}
 }
+
+// TestAnOlderLeaderGetsNoJobFiles covers a leader that would store a job without the defaults that its file relies on,
+// whether it gets the request directly or from an upgraded server.
+func TestAnOlderLeaderGetsNoJobFiles(t *testing.T) {
+	t.Parallel()
+	old, current, file := latest.Program(t), cluster.Binary(t), writeFile(t, goodFile)
+	c := cluster.Start(t, cluster.Options{Nodes: 3, Program: old})
+	e, leader := &estate{t: t, c: c}, c.Leader()
+	upgraded := c.Nodes[(slices.Index(c.Nodes, leader)+1)%len(c.Nodes)]
+	upgraded.Stop()
+	upgraded.Use(current)
+	upgraded.Start()
+	for _, n := range []*cluster.Node{leader, upgraded} {
+		e.wantResult(current, n, "plan "+file, 1, "upgrade the servers first")
+		e.wantResult(current, n, "apply "+file, 1, "upgrade the servers first")
+	}
+	e.wantResult(old, upgraded, "apply "+file, 0, "created")
+}

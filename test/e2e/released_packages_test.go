@@ -41,5 +41,5 @@ func TestReleasedClientPackage(t *testing.T) {
 	}
 }
 
-// undocumented lists the names that were removed from the client. Only rota's own server used them.
-var undocumented = []string{"CheckOptions"}
+// undocumented lists the names that were removed from the client. Only rota itself used them.
+var undocumented = []string{"CheckOptions", "DeclarationWarnings"}

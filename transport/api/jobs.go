@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -38,6 +39,9 @@ type PutJobs struct {
 	// Deleting lists jobs that the client is going to delete after this request. The request deletes nothing, but its
 	// warnings include the consequences of these deletions. A dry run may have only this field.
 	Deleting []model.JobKey `json:"deleting,omitempty"`
+	// MinFormat makes the request fail unless the leader's program knows this log format. The leader fills in the defaults
+	// of jobs, and an older version has other defaults.
+	MinFormat int `json:"min_format,omitempty"`
 }
 
 // ExpectedVersion is the version of a job that a change is based on.
@@ -105,21 +109,22 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 	return answer, ofOlderLeader(err)
 }
 
-// DeclarationWarnings describes values that JSON can express but a cluster refuses, in all objects except jobs.
-func (p *PutJobs) DeclarationWarnings() (warnings []string) {
+// DeclarationProblems describes values that JSON can express but a cluster refuses in a new or changed object. It
+// checks all objects except jobs.
+func (p *PutJobs) DeclarationProblems() (problems []string) {
 	for i := range p.Receivers {
-		warnings = append(warnings, model.StrictWarnings("receiver "+p.Receivers[i].Key().String(), &p.Receivers[i])...)
+		problems = append(problems, model.StrictProblems("receiver "+p.Receivers[i].Key().String(), &p.Receivers[i])...)
 	}
 	for _, c := range p.Calendars {
-		warnings = append(warnings, model.StrictWarnings("calendar "+c.Key().String(), &c)...)
+		problems = append(problems, model.StrictProblems("calendar "+c.Key().String(), &c)...)
 	}
 	for _, app := range p.Apps {
-		warnings = append(warnings, model.StrictWarnings("executor app "+app.Key().String(), &app)...)
+		problems = append(problems, model.StrictProblems("executor app "+app.Key().String(), &app)...)
 	}
 	for _, d := range p.Defaults {
-		warnings = append(warnings, model.StrictWarnings("defaults of namespace "+d.Namespace, &d)...)
+		problems = append(problems, model.StrictProblems("defaults of namespace "+d.Namespace, &d)...)
 	}
-	return warnings
+	return problems
 }
 
 // DryRun returns the response that [Client.Put] would return, and changes nothing. It needs only the right to read.
@@ -131,9 +136,16 @@ func (c *Client) DryRun(ctx context.Context, put PutJobs) (PutAnswer, error) {
 	return answer, ofOlderLeader(err)
 }
 
+// OlderLeaderAdvice explains the refusal of a request because of its [PutJobs.MinFormat].
+const OlderLeaderAdvice = "the leader runs an older version of rota, which would give these jobs other defaults: " +
+	"upgrade the servers first, or use the program of the leader's version"
+
 // ofOlderLeader explains the refusal of a field that this package has written.
 func ofOlderLeader(err error) error {
 	if reason, _ := ErrorReason(err); reason == ReasonUnknownField {
+		if strings.Contains(err.Error(), "min_format") {
+			return fmt.Errorf("%w: %s", ErrOldAgent, OlderLeaderAdvice)
+		}
 		return fmt.Errorf("%w: the leader runs a version of rota that does not know it; upgrade every node, then repeat this", err)
 	}
 	return err

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -27,6 +28,26 @@ func TestClientsBelowTheFloorAreRefused(t *testing.T) {
 		namesVersions := strings.Contains(rec.Body.String(), "older than version 0.5.0, and the cluster runs version 1.2.3")
 		if rec.Code != c.want || namesVersions != (c.want != http.StatusOK) {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
+		}
+	}
+}
+
+func TestAnOlderClientLearnsThatItCannotSendFalse(t *testing.T) {
+	w, job := newWorld(t), spec("a")
+	job.Tasks = append(job.Tasks, model.Task{Name: "next", Command: "true", DependsOn: []string{job.Tasks[0].Name}, RunIf: model.RunIfAllDone})
+	for format, want := range map[string]bool{"10": true, "11": false} {
+		rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{job}}, api.HeaderClientFormat, format)
+		if rec.Code != http.StatusUnprocessableEntity || strings.Contains(rec.Body.String(), "too old to send") != want {
+			t.Errorf("format %s: %d %s", format, rec.Code, rec.Body)
+		}
+	}
+}
+
+func TestJobsForANewerLeaderAreRefused(t *testing.T) {
+	w := newWorld(t)
+	for format, want := range map[int]int{model.Format: http.StatusOK, model.Format + 1: http.StatusConflict} {
+		if rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("a")}, MinFormat: format}); rec.Code != want {
+			t.Errorf("format %d: %d %s", format, rec.Code, rec.Body)
 		}
 	}
 }

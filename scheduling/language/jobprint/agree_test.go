@@ -89,7 +89,7 @@ func TestHCLAndJSONAgree(t *testing.T) {
 			for _, value := range variants(field.Type()) {
 				field.Set(value)
 				read, err := decode("a.json", f.JSON())
-				if err != nil || len(model.StrictWarnings("", &read)) > 0 {
+				if err != nil || len(model.StrictProblems("", &read)) > 0 {
 					continue
 				}
 				if _, err := decode("a.hcl", read.HCL()); err != nil {

@@ -25,7 +25,7 @@ type Options struct {
 	// changes the error message for a variable without a value.
 	NoInputs bool
 	// IsStored reports whether the cluster already has exactly this job, which is then exempt from [Refusals]. It is
-	// called only for jobs that would be refused. If it is nil, no job is exempt.
+	// called only for jobs that would be refused, and gets only the defaults of the job's file. If it is nil, no job is exempt.
 	IsStored func(*model.JobSpec) bool
 	// ReadFile reads a file that a calendar in the named source refers to; see ReadBeside. If it is nil, as on a
 	// server, such a calendar is rejected.

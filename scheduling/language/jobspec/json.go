@@ -131,7 +131,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
 	filled := spec.WithDefaults()
-	broken := slices.Concat(filled.WithoutMasks().Validate(), CheckJob(filled), d.unlessStored(filled, Refusals(filled)))
+	broken := slices.Concat(filled.WithoutMasks().Validate(), CheckJob(filled), d.unlessStored(spec, Refusals(filled)))
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -23,7 +23,7 @@ var refusals = []func(*model.JobSpec) []*model.FieldError{
 // must have its defaults; see [model.JobSpec.WithDefaults].
 func Refusals(spec *model.JobSpec) []*model.FieldError {
 	errs := refusalsInHCL(spec)
-	for _, problem := range model.StrictWarnings("", spec) {
+	for _, problem := range model.StrictProblems("", spec) {
 		path, message, _ := strings.Cut(strings.TrimPrefix(problem, ": "), ": ")
 		errs = append(errs, &model.FieldError{Path: path, Message: message})
 	}

@@ -28,7 +28,7 @@ func (j *jobBlock) validate(d *decoder) {
 	}
 	broken := append(filled.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
 	isValid := len(broken) == 0
-	if broken = append(broken, d.unlessStored(filled, refusalsInHCL(filled))...); len(broken) > 0 {
+	if broken = append(broken, d.unlessStored(&j.spec, refusalsInHCL(filled))...); len(broken) > 0 {
 		owners := j.owners()
 		for _, e := range broken {
 			j.reportField(owners, e)

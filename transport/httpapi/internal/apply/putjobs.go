@@ -43,6 +43,9 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	if err = cmp.Or(badFlag, err); err != nil {
 		return err
 	}
+	if put.MinFormat > model.Format {
+		return fmt.Errorf("%w: %s", model.ErrConflict, api.OlderLeaderAdvice)
+	}
 	if put.Empty() && (!dry || len(put.Deleting) == 0) {
 		return respond.BadRequest("the body has no job; send at least one")
 	}
@@ -101,7 +104,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	for i := range jobs {
 		command.Jobs[i].InheritsZone = inheritsZone[i]
 	}
-	if err := cmp.Or(checkRefusals(changed), checkSharedLastSuccess(v, whole.Jobs[:len(jobs)])); err != nil {
+	if err := cmp.Or(checkRefusals(changed, authorOf(r)), checkSharedLastSuccess(v, whole.Jobs[:len(jobs)])); err != nil {
 		return nil, err
 	}
 	for i, version := range others {
@@ -352,7 +355,7 @@ func checkDeclared(v *fsm.View, put *api.PutJobs) error {
 			wrong = append(wrong, api.Diagnostic{Summary: what + err.Error()})
 		}
 	}
-	for _, problem := range put.DeclarationWarnings() {
+	for _, problem := range changedDeclarations(v, put).DeclarationProblems() {
 		note("", errors.New(problem))
 	}
 	for i := range put.Calendars {

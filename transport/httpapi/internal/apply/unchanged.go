@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -35,14 +36,36 @@ func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
 		stored := v.Defaults(d.Namespace)
 		return stored != nil && bytes.Equal(model.Marshal(stored.Redacted()), model.Marshal(d))
 	})
-	put.Apps = slices.DeleteFunc(put.Apps, func(app model.ExecutorApp) bool {
-		stored := v.ExecutorApp(app.Key())
-		return stored != nil && bytes.Equal(model.Marshal(stored), model.Marshal(app))
-	})
+	put.Apps = slices.DeleteFunc(put.Apps, func(app model.ExecutorApp) bool { return isStoredApp(v, &app) })
 	put.Receivers = slices.DeleteFunc(put.Receivers, func(spec model.ReceiverSpec) bool {
 		stored := v.Receiver(spec.Key())
 		return spec.IsHeartbeat() && stored != nil && len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
 	})
+}
+
+// changedDeclarations returns the receivers, calendars, executor apps and defaults of a request that differ from the
+// stored ones. Secrets are compared only as masks.
+func changedDeclarations(v *fsm.View, put *api.PutJobs) *api.PutJobs {
+	return &api.PutJobs{
+		Receivers: slices.DeleteFunc(slices.Clone(put.Receivers), func(spec model.ReceiverSpec) bool {
+			stored := v.Receiver(spec.Key())
+			return stored != nil && len(spec.Redacted().ChangesFrom(stored.Spec.Redacted())) == 0
+		}),
+		Calendars: slices.DeleteFunc(slices.Clone(put.Calendars), func(c model.WorkCalendar) bool {
+			stored := v.Calendar(c.Key())
+			return stored != nil && bytes.Equal(model.Marshal(stored), model.Marshal(c))
+		}),
+		Apps: slices.DeleteFunc(slices.Clone(put.Apps), func(app model.ExecutorApp) bool { return isStoredApp(v, &app) }),
+		Defaults: slices.DeleteFunc(slices.Clone(put.Defaults), func(d model.NamespaceDefaults) bool {
+			stored := v.Defaults(d.Namespace)
+			return stored != nil && bytes.Equal(model.Marshal(stored.Redacted()), model.Marshal(d.Redacted()))
+		}),
+	}
+}
+
+func isStoredApp(v *fsm.View, app *model.ExecutorApp) bool {
+	stored := v.ExecutorApp(app.Key())
+	return stored != nil && bytes.Equal(model.Marshal(stored), model.Marshal(app))
 }
 
 func currentVersion(v *fsm.View, key model.JobKey) *model.JobVersion {
@@ -87,12 +110,16 @@ func allNodesSupport(v *fsm.View, feature model.Feature) bool {
 	return v.Settings().Supports(feature)
 }
 
-// checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed.
-func checkRefusals(jobs []model.JobSpec) error {
+// checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed. author is the result of authorOf.
+func checkRefusals(jobs []model.JobSpec, author *model.Settings) error {
 	var wrong []api.Diagnostic
 	for i := 0; i < len(jobs) && len(wrong) < maxDiagnostics; i++ {
 		for _, e := range jobspec.Refusals(&jobs[i]) {
-			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", jobs[i].Key(), e)})
+			summary := fmt.Sprintf("job %s: %s", jobs[i].Key(), e)
+			if strings.HasSuffix(e.Path, " run_if_stopped") && !author.Supports(model.FeatureScripts) {
+				summary += ". Your rota program is too old to send run_if_stopped = false, so upgrade it if your file has that line"
+			}
+			wrong = append(wrong, api.Diagnostic{Summary: summary})
 		}
 	}
 	return respond.Refused(wrong[:min(len(wrong), maxDiagnostics)])

@@ -179,7 +179,7 @@ func decode(sources []jobspec.Source, options jobspec.Options, stderr io.Writer)
 	if body.Empty() {
 		return nil, Bad(errors.New("the job files contain no job; a job begins with: job \"name\" {"))
 	}
-	if problems := body.DeclarationWarnings(); len(problems) > 0 {
+	if problems := body.DeclarationProblems(); len(problems) > 0 && options.IsStored == nil { // a cluster checks those that change
 		return nil, Bad(errors.New(problems[0]))
 	}
 	if err := body.CheckSize(); err != nil {

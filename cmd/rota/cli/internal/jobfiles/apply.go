@@ -105,18 +105,35 @@ func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(
 // cannot be reached is asked only once.
 func storedJobs(a *app.App, cmd *cobra.Command) func(*model.JobSpec) bool {
 	reachable := true
+	var defaults map[string]*model.NamespaceDefaults
 	return func(spec *model.JobSpec) (same bool) {
 		if !reachable {
 			return false
 		}
 		err := a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			job, err := client.Job(cmd.Context(), spec.Key(), 0)
-			same = err == nil && job.Spec.SameDefinition(spec.Redacted())
+			if err == nil && defaults == nil {
+				defaults, err = storedDefaults(cmd.Context(), client)
+			}
+			same = err == nil && job.Spec.ResultsFrom(spec, defaults[spec.Namespace])
 			return err
 		})(cmd, nil)
 		reachable = err == nil || errors.Is(err, model.ErrNotFound)
 		return same
 	}
+}
+
+// storedDefaults returns the defaults of each namespace that has some.
+func storedDefaults(ctx context.Context, client *api.Client) (map[string]*model.NamespaceDefaults, error) {
+	list, err := app.Collect(0, app.Pages(ctx, client.Defaults, api.Read{}))
+	if err != nil {
+		return nil, err
+	}
+	defaults := make(map[string]*model.NamespaceDefaults, len(list.Items))
+	for i := range list.Items {
+		defaults[list.Items[i].Namespace] = &list.Items[i]
+	}
+	return defaults, nil
 }
 
 func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, flags *applyFlags) error {

@@ -157,7 +157,7 @@ func (s *surplus) send(ctx context.Context, body api.PutJobs, request func(conte
 			body.Defaults = append(body.Defaults, model.NamespaceDefaults{Namespace: d.Namespace})
 		}
 	}
-	body.Deleting = s.jobs
+	body.Deleting, body.MinFormat = s.jobs, model.FeatureScripts.Format() // the defaults have last changed with scripts
 	answer, err := request(ctx, body)
 	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
 		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
