@@ -54,7 +54,7 @@ const mixedTexts = `job "mixed" {
   task "script" {
     driver  = "shell"
     when    = params.day != "sunday"
-    command = "echo $${HOME} $${run.id} ${run.id} $$\u007bA} $${A:-${shard.index}} ${run.attempt + 1} %%{x}"
+    command = "echo $${HOME} '$${run.id}' ${run.id} $$\u007bA} $${A:-${shard.index}} ${run.attempt + 1} %%{x}"
     env     = { A = "$${OTHER}", B = "a ${secret("key")}", C = secret("key"), D = { monday = "}" }[params.day] }
   }
   task "call" {
