@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -74,7 +75,7 @@ func loadCompose(t *testing.T, file string) *compose {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "docker-compose", "--file", file, "--profile", "*", "config", "--format", "json")
 	var warnings bytes.Buffer
-	cmd.Env, cmd.Stderr = append(os.Environ(), "ROTA_IMAGE=", "ROTA_WORKER_BASE="+podmantest.Image), &warnings
+	cmd.Env, cmd.Stderr = append(os.Environ(), "ROTA_IMAGE=", "ROTA_WORKER_BASE="+workerBase), &warnings
 	out, err := cmd.Output()
 	if err != nil || warnings.Len() > 0 {
 		t.Fatalf("docker-compose config: %v\n%s", err, &warnings)
@@ -97,10 +98,33 @@ func loadCompose(t *testing.T, file string) *compose {
 	}
 	c.store = podmantest.New(t, 0)
 	t.Cleanup(c.logOnFailure)
+	c.buildWorkerBase()
 	for name, network := range c.Networks {
 		c.podman("", "network", "create", "--disable-dns", "--subnet", network.IPAM.Config[0].Subnet, name)
 	}
 	return c
+}
+
+// workerBase stands in for the worker's Debian image, so that the test needs no registry. Like that image, it has bash.
+const workerBase = "localhost/worker-base:test"
+
+// buildWorkerBase adds this machine's bash and its libraries to the image of the store.
+func (c *compose) buildWorkerBase() {
+	c.t.Helper()
+	const bash = "/bin/bash"
+	libraries, err := exec.CommandContext(c.t.Context(), "ldd", bash).Output()
+	if err != nil {
+		c.t.Fatalf("ldd %s: %v", bash, err)
+	}
+	dir := c.t.TempDir()
+	for _, path := range append(regexp.MustCompile(`/\S+`).FindAllString(string(libraries), -1), bash) {
+		content, err := os.ReadFile(path)
+		copied := filepath.Join(dir, "root", path)
+		if err := errors.Join(err, os.MkdirAll(filepath.Dir(copied), 0o755), os.WriteFile(copied, content, 0o755)); err != nil {
+			c.t.Fatal(err)
+		}
+	}
+	c.buildIn(dir, workerBase, "FROM "+podmantest.Image+"\nCOPY root/ /\n")
 }
 
 // logOnFailure shows the state and the log of each container if the test has failed.
@@ -153,11 +177,16 @@ func (c *compose) up(name string, s service) {
 // build corresponds to "docker compose build".
 func (c *compose) build(s service) {
 	c.t.Helper()
-	dir := c.t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "Dockerfile"), []byte(s.Build.Dockerfile), 0o600); err != nil {
+	c.buildIn(c.t.TempDir(), s.Image, s.Build.Dockerfile)
+}
+
+// buildIn builds an image with a directory as its context.
+func (c *compose) buildIn(dir, image, dockerfile string) {
+	c.t.Helper()
+	if err := os.WriteFile(filepath.Join(dir, "Dockerfile"), []byte(dockerfile), 0o600); err != nil {
 		c.t.Fatal(err)
 	}
-	c.podman("", "build", "--pull=never", "--tag", s.Image, dir)
+	c.podman("", "build", "--pull=never", "--tag", image, dir)
 }
 
 // waitHealthy runs the health check of each container until it passes.
