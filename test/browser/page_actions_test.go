@@ -376,7 +376,7 @@ func testTextStaysText(t *testing.T, s *site) {
 			}
 			task "fails" {
 				depends_on = ["prints"]
-				command    = %[1]q
+				command    = literal(%[1]q)
 			}
 		}`, markup, description)
 	}
@@ -400,7 +400,11 @@ func testTextStaysText(t *testing.T, s *site) {
 		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/apply?job=markup", "/edit?job=markup", "/tables",
 	} {
 		tab.Open(s.base + "/ui" + path)
-		tab.WaitText("main :is(.cm-line, td, p, div, a)", "<script>alert(1)</script>")
+		if strings.HasPrefix(path, "/apply") { // selectors do not reach into the editor's shadow root
+			tab.WaitFor("the editor shows the text", editorRoot+" && "+editorText+`.includes("<script>alert(1)</script>")`)
+		} else {
+			tab.WaitText("main :is(td, p, div, a)", "<script>alert(1)</script>")
+		}
 		if strings.HasPrefix(path, "/runs/") {
 			tab.WaitText(".lines [data-colour=red]", markup)
 		}
