@@ -106,7 +106,7 @@ func TestTheOutputOfAFailedTaskIsNoEmptyText(t *testing.T) {
 			{Name: "b", Command: "rm", Args: []string{"/tmp/${tasks.a.output}"}, DependsOn: []string{"a"}, RunIf: model.RunIfAllDone},
 		}}, nil)
 		r.finish("a", model.AttemptFailed)
-		if s := r.store.Read().Shard("run", "b", 0); s.State != model.ShardFailed || !strings.Contains(s.Reason, "has no output") {
+		if s := r.store.Read().Shard("run", "b", 0); s.State != model.ShardFailed || !strings.Contains(s.Reason, "has not succeeded") {
 			t.Errorf("the second task is %s: %s", s.State, s.Reason)
 		}
 	})
