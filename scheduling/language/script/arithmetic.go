@@ -7,7 +7,6 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -38,13 +37,16 @@ func (u *use) isArithmetic() bool {
 
 var numericTests = []syntax.BinTestOperator{syntax.TsEql, syntax.TsNeq, syntax.TsLeq, syntax.TsGeq, syntax.TsLss, syntax.TsGtr}
 
-// mayCompute spares most scripts the parser.
-var mayCompute = lazyregexp.New(`\(\(|\[\[|\w\[|\$\[|\{\w+:[^-=?+]|\blet\b| -i\b`)
+// mayCompute reports whether a text has any of the syntax of arithmetic. It spares most scripts the parser.
+func mayCompute(text string) bool {
+	return slices.ContainsFunc([]string{"((", "[[", "$[", "]=", "]+=", "let ", " -i"}, func(sign string) bool { return strings.Contains(text, sign) }) ||
+		strings.Contains(text, "$${") && strings.ContainsAny(text, ":[")
+}
 
 // checkArithmetic refuses a variable in arithmetic if someone other than rota and the job's author can choose its text.
 func checkArithmetic(spec *model.JobSpec, task *model.Task) error {
 	text, interpreter := task.Script()
-	if text == "" || !model.IsShell(interpreter[0]) || mayBeDash(interpreter[0]) || !mayCompute().MatchString(text) {
+	if text == "" || !model.IsShell(interpreter[0]) || mayBeDash(interpreter[0]) || !mayCompute(text) {
 		return nil
 	}
 	if checkReferences(spec, task) != nil {
