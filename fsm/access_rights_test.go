@@ -41,6 +41,9 @@ func TestCheckCode(t *testing.T) {
 	shell := func(command string) model.Task {
 		return model.Task{Name: "t", Driver: model.DriverShell, Command: command}
 	}
+	bash := func(script string) model.Task {
+		return model.Task{Name: "t", Driver: model.DriverShell, Shell: model.DefaultShell, Command: script}
+	}
 	greet := shell("greet ${params.who}")
 	run := func(command string, args ...string) model.Task {
 		return model.Task{Name: "t", Driver: model.DriverExec, Command: command, Args: args}
@@ -63,6 +66,13 @@ func TestCheckCode(t *testing.T) {
 		want  string
 	}{
 		"any text":                     {greet, model.Param{}, "x; id", `param "who" of job a becomes a part of the command of task "t", where programs such as ssh`},
+		"bash arithmetic":              {bash(`f() { echo $(($1 * 24)); }; f "$ROTA_PARAM_WHO"`), model.Param{}, "a[$(id)]", "in the arithmetic of task"},
+		"a numeric test":               {bash(`[[ $ROTA_PARAM_WHO -gt 1 ]]`), model.Param{}, "a[`id`]", "arithmetic"},
+		"an offset":                    {bash(`echo "$${PWD:0:ROTA_PARAM_WHO}"`), model.Param{}, "a[$B]", "arithmetic"},
+		"an index":                     {bash(`echo "$${a[$ROTA_PARAM_WHO]}"`), model.Param{}, "$(id)]", "arithmetic"},
+		"a price beside arithmetic":    {bash(`echo $((1 + 1)) "$ROTA_PARAM_WHO"`), model.Param{}, "$120", ""},
+		"bash without arithmetic":      {bash(`[[ -n $${ROTA_PARAM_WHO:-} ]] && echo "$${a[@]}"`), model.Param{}, "a[$(id)]", ""},
+		"dash arithmetic":              {shell(`echo $((ROTA_PARAM_WHO))`), model.Param{}, "a[$(id)]", ""},
 		"a harmless text":              {greet, model.Param{}, "ann", `give the param one_of, or have the program read "$ROTA_PARAM_WHO"`},
 		"the default":                  {greet, model.Param{Default: new("ann -x")}, "ann -x", ""},
 		"a number":                     {greet, model.Param{Type: model.ParamNumber}, "-7", ""},

@@ -57,6 +57,25 @@ func (s *JobSpec) checkCode(given map[string]string) error {
 			}
 		}
 	}
+	return s.checkArithmetic(given)
+}
+
+// checkArithmetic refuses a value that would run a command in the arithmetic of bash. Every task has the value in its
+// environment, and a script can copy it in ways that rota cannot follow, so any arithmetic in the job counts.
+func (s *JobSpec) checkArithmetic(given map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		p, value := s.Param(name), given[name]
+		if p == nil || !strings.ContainsAny(value, "[]") || !strings.ContainsAny(value, "$`") {
+			continue
+		}
+		if len(p.OneOf) > 0 || p.Default != nil && *p.Default == value || s.SchedulesSet(name, value) {
+			continue
+		}
+		if i := slices.IndexFunc(s.Tasks, func(t Task) bool { return t.evaluatesVariables() }); i >= 0 {
+			return fmt.Errorf(`param %q of job %s has a bracket and a $ or a backquote, which bash could run as a command in the arithmetic of task %q: `+
+				`remove them, or give that task shell = "/bin/sh -eu"`, name, s.Key(), s.Tasks[i].Name)
+		}
+	}
 	return nil
 }
 

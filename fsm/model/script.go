@@ -2,10 +2,12 @@ package model
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Values of [Task.Shell]. An applied job that omits it gets ShebangShell if the script has a #! line, and otherwise
@@ -98,6 +100,20 @@ func (t *Task) HasScriptReferences() bool {
 	text, _ := t.Script()
 	names, _ := References(text) // Validate reports an invalid text
 	return len(names) > 0
+}
+
+// MayBeDash reports whether a shell may lack the extensions of bash. /bin/sh is dash on Debian and Ubuntu.
+func MayBeDash(shell string) bool { return path.Base(shell) == "sh" || path.Base(shell) == "dash" }
+
+// arithmeticSyntax matches the forms in which bash evaluates a variable as an expression: arithmetic, a numeric test in double
+// brackets, an index, an offset, and an integer variable.
+var arithmeticSyntax = lazyregexp.New(`\(\(|\$\[|\[\[.*\s-(?:eq|ne|lt|le|gt|ge|v)\s|\w\[[^\]@*]*[A-Za-z$]|\$\{\w+:[^-=?+}]*[A-Za-z$]|\blet\s|\b(?:declare|local|typeset)\s+-\w*i`)
+
+// evaluatesVariables reports whether the task's script may use a variable in arithmetic. Unlike dash, bash then runs the command
+// in a value such as a[$(command)].
+func (t *Task) evaluatesVariables() bool {
+	text, interpreter := t.Script()
+	return text != "" && IsShell(interpreter[0]) && !MayBeDash(interpreter[0]) && arithmeticSyntax().MatchString(text)
 }
 
 // HasDefaultShell reports whether Shell is empty, or has a value that applying the job derives from the script.

@@ -15,10 +15,10 @@ var scriptMutants = []mutant{
 		test:    "^TestAReferenceIsExactlyItsValue$", in: "./scheduling/language/script",
 	},
 	{
-		name: "arithmetic-runs-params", breaks: "a script may compute with a copy of an operator's parameter.",
+		name: "arithmetic-runs-params", breaks: "an operator's parameter may run a command in the arithmetic of bash.",
 		promise: "an operator's value does not become a command.",
-		edits:   []edit{{"scheduling/language/script/arithmetic.go", "\taddCopies(foreign, stmts)\n", ""}},
-		test:    "^TestRefusedScripts$", in: "./scheduling/language/script",
+		edits:   []edit{{"fsm/model/paramrights.go", "return s.checkArithmetic(given)", "return nil"}},
+		test:    "^TestCheckCode$", in: "./fsm",
 	},
 	{
 		name: "evaluated-reference-accepted", breaks: "a parameter may be an argument of eval.",

@@ -311,8 +311,10 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 		c.joins++
 	}
 	var searched *formatted
+	readsLast := false
 	for i, arg := range n.Args {
 		compiled, more := c.part(arg, at)
+		readsLast = len(more) > 0
 		if !slices.Contains(arranging, n.Name) {
 			charged := &formatted{Expression: compiled, evaluator: c.evaluator, searched: searched}
 			if compiled = charged; n.Name == "contains" {
@@ -326,6 +328,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 		if isKey := n.Name == "lookup" && i == 1; i < builtins[n.Name].copies && !isKey {
 			copies = append(copies, more...)
 		}
+	}
+	if n.Name == "coalesce" && readsLast {
+		return &nonEmpty{n}, copies
 	}
 	if n.Name == "contains" && len(n.Args) == 2 {
 		return &search{n}, copies

@@ -5,6 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -45,6 +49,17 @@ func (e *Evaluator) required(name string) (string, error) {
 		return "", &Error{Source: name, Detail: why}
 	}
 	return "", nil
+}
+
+// nonEmpty is a call of coalesce whose default is a reference. Only a default that the author has written out may be empty.
+type nonEmpty struct{ *hclsyntax.FunctionCallExpr }
+
+func (n *nonEmpty) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := n.FunctionCallExpr.Value(ctx)
+	if !diags.HasErrors() && v.RawEquals(cty.StringVal("")) {
+		return failure(`All arguments of coalesce are empty. To allow that, add "" as the last one.`)
+	}
+	return v, diags
 }
 
 // checkPresent returns an error if the current expression needs a reference that has no value.

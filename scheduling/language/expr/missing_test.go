@@ -16,7 +16,7 @@ func TestAMissingValueIsAnErrorUnlessItIsHandled(t *testing.T) {
 	}
 	check := func(task *model.Task, text, source, want string) {
 		got, err := NewEvaluator(task, scope).Text("dir", text)
-		if err != nil && strings.Contains(err.Error(), "write coalesce(") {
+		if err != nil && strings.Contains(err.Error(), "coalesce") && strings.Contains(err.Error(), ". To ") {
 			got = fails
 		} else if err != nil {
 			got = err.Error()
@@ -37,6 +37,7 @@ func TestAMissingValueIsAnErrorUnlessItIsHandled(t *testing.T) {
 		`false ? node.labels.x : "a"`:                  "a",
 		`coalesce(lower(node.labels.x), "a")`:          "a",
 		`coalesce(tasks.skipped.output, "")`:           "",
+		`coalesce(node.labels.x, run.last_success)`:    fails,
 		`coalesce(node.labels.x, node.zone)`:           fails,
 		`node.labels.x == "" ? "" : node.labels.x`:     "",
 		`lookup({ b = "c" }, node.labels.x, "a")`:      "a",

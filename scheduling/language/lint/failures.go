@@ -6,6 +6,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/script"
 )
 
@@ -28,7 +29,7 @@ func (c *taskCheck) checkPipes(s *shellScript) {
 		return
 	}
 	fix := `add "set -o pipefail" before it`
-	if s.isPOSIX() {
+	if model.MayBeDash(s.shell) {
 		fix = s.useBash() + ", and " + fix
 	}
 	c.reportf(s.attribute, "the pipe into %s on line %d of the script succeeds even if the command before it fails: %s", commandOf(pipe.Y.Cmd), pipe.OpPos.Line(), fix)

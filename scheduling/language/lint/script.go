@@ -2,7 +2,6 @@ package lint
 
 import (
 	"errors"
-	"path"
 	"slices"
 	"strings"
 
@@ -95,12 +94,9 @@ func (s *shellScript) useBash() string {
 	return `set command = "bash"`
 }
 
-// isPOSIX reports whether the shell may lack the extensions of bash. /bin/sh is dash on Debian and Ubuntu.
-func (s *shellScript) isPOSIX() bool { return oneOf(path.Base(s.shell), "sh dash") }
-
 // checkBashFeatures reports the first extension of bash in a script for /bin/sh.
 func (c *taskCheck) checkBashFeatures(s *shellScript) {
-	if !s.isPOSIX() || c.task.DriverKind().Image { // The sh of BusyBox, which many images have, knows most of them.
+	if !model.MayBeDash(s.shell) || c.task.DriverKind().Image { // The sh of BusyBox, which many images have, knows most of them.
 		return
 	}
 	feature, line := "", uint(0)

@@ -2,7 +2,6 @@ package script
 
 import (
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -90,7 +89,7 @@ func (t *template) quotesFor(u *use) (before, after string) {
 		return `"`, `"`
 	case *syntax.SglQuoted:
 		// In "${NAME:-'text'}", the single quotes are ordinary characters. So is the $ of $'text' for dash.
-		if _, inExpansion := u.ancestor(2).(*syntax.ParamExp); inExpansion || node.Dollar && mayBeDash(t.shell) {
+		if _, inExpansion := u.ancestor(2).(*syntax.ParamExp); inExpansion || node.Dollar && model.MayBeDash(t.shell) {
 			return "", ""
 		}
 		if node.Dollar {
@@ -100,8 +99,6 @@ func (t *template) quotesFor(u *use) (before, after string) {
 	}
 	return "", ""
 }
-
-func mayBeDash(shell string) bool { return path.Base(shell) == "sh" || path.Base(shell) == "dash" }
 
 // quotedDelimiter matches the delimiter of a here-document that is still one word without its quotes.
 var quotedDelimiter = lazyregexp.New(`^['"\\](\w[\w.-]*)['"]?$`)

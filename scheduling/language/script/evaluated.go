@@ -75,6 +75,29 @@ func evaluatorOfArgument(words []string, index int) string {
 	return ""
 }
 
+// isArithmetic reports whether the shell evaluates a use as an arithmetic expression.
+func (u *use) isArithmetic() bool {
+	return slices.ContainsFunc(u.enclosing(), func(node syntax.Node) bool {
+		switch node := node.(type) {
+		case *syntax.ArithmExp, *syntax.ArithmCmd, *syntax.LetClause, *syntax.CStyleLoop:
+			return true
+		case *syntax.BinaryTest:
+			return slices.Contains(numericTests, node.Op)
+		case *syntax.UnaryTest:
+			return node.Op == syntax.TsVarSet // it evaluates an index in the name
+		case *syntax.ParamExp:
+			return u.isIn(node.Index) || node.Slice != nil && (u.isIn(node.Slice.Offset) || u.isIn(node.Slice.Length))
+		case *syntax.Assign:
+			return u.isIn(node.Index)
+		case *syntax.ArrayElem:
+			return u.isIn(node.Index)
+		}
+		return false
+	})
+}
+
+var numericTests = []syntax.BinTestOperator{syntax.TsEql, syntax.TsNeq, syntax.TsLeq, syntax.TsGeq, syntax.TsLss, syntax.TsGtr}
+
 // mayBeCode reports whether someone other than rota and the job's author can choose the text of a use.
 func mayBeCode(spec *model.JobSpec, task *model.Task, reference string) bool {
 	return slices.ContainsFunc(task.CopiedInto("${"+reference+"}"), func(name string) bool {

@@ -18,9 +18,11 @@ import (
 var (
 	// reliable commands practically never fail, or their failure has no consequence.
 	reliable = strings.Fields("true : yes date sleep pwd hostname whoami id env uname nproc logger umask ulimit set unset shift trap shopt wait " +
-		"exit return exec break continue read . source basename dirname seq expr mktemp")
+		"exit return jobs exec break continue read . source basename dirname seq expr mktemp")
 	// conditions are the commands whose failure is an answer.
 	conditions = strings.Fields("test [ grep egrep pgrep command which type hash mountpoint cmp diff ping")
+	// jumps are the commands after && that show that the command before it is a condition.
+	jumps = strings.Fields("break continue return exit")
 	// mayHide spares most scripts the parser.
 	mayHide = lazyregexp.New("&&|\\b(?:export|local|declare|readonly|for)\\b.*(?:\\$\\(|`)|\\bwait\\b")
 )
@@ -67,16 +69,14 @@ func checkHiddenFailures(task *model.Task) error {
 	}
 	var found hiddenFailures
 	stmts := statementsOf(task.Command)
-	if !strings.Contains(task.Command, "$?") {
-		found.inAndLists(stmts, true)
-	}
+	found.inAndLists(stmts, true)
 	for _, stmt := range stmts {
 		syntax.Walk(stmt, found.visit)
 	}
 	if len(found) == 0 {
 		return nil
 	}
-	return errors.New(strings.Join(found[:min(len(found), maxHidden)], "; ") + `; to continue on purpose, add || true to the command`)
+	return errors.New(strings.Join(found[:min(len(found), maxHidden)], "; "))
 }
 
 // add records a statement if it can fail. In a pipe, only the first command counts, because filters rarely fail.
@@ -94,10 +94,16 @@ func (h *hiddenFailures) inAndLists(stmts []*syntax.Stmt, lastCounts bool) {
 		counts := lastCounts && i == len(stmts)-1
 		switch cmd := stmt.Cmd.(type) {
 		case *syntax.BinaryCmd:
-			if cmd.Op == syntax.AndStmt && !counts && !stmt.Background {
+			isHandled := stmt.Background || slices.Contains(jumps, programOf(cmd.Y)) || i+1 < len(stmts) && readsStatus(stmts[i+1])
+			if cmd.Op == syntax.AndStmt && !counts && !isHandled {
 				h.inOperands(cmd.X)
 			} else if cmd.Op == syntax.Pipe { // each part is a subshell, whose result counts
+				h.inAndLists([]*syntax.Stmt{cmd.X}, true)
 				h.inAndLists([]*syntax.Stmt{cmd.Y}, true)
+			}
+		case *syntax.CaseClause:
+			for _, item := range cmd.Items {
+				h.inAndLists(item.Stmts, counts)
 			}
 		case *syntax.ForClause:
 			h.inAndLists(cmd.Do, false)
@@ -117,6 +123,16 @@ func (h *hiddenFailures) inAndLists(stmts []*syntax.Stmt, lastCounts bool) {
 	}
 }
 
+// readsStatus reports whether a statement has $?.
+func readsStatus(stmt *syntax.Stmt) (found bool) {
+	syntax.Walk(stmt, func(node syntax.Node) bool {
+		expansion, ok := node.(*syntax.ParamExp)
+		found = found || ok && expansion.Param != nil && expansion.Param.Value == "?"
+		return !found
+	})
+	return found
+}
+
 // inOperands adds the first command of a chain of && that can fail.
 func (h *hiddenFailures) inOperands(stmt *syntax.Stmt) {
 	if chain, ok := stmt.Cmd.(*syntax.BinaryCmd); ok && chain.Op == syntax.AndStmt {
@@ -127,7 +143,7 @@ func (h *hiddenFailures) inOperands(stmt *syntax.Stmt) {
 		stmt = chain.Y
 	}
 	if _, last := endsOf(stmt); !stmt.Negated && !slices.Contains(conditions, programOf(last)) {
-		h.add(stmt, "put each command of the && on its own line, or end the line with || exit")
+		h.add(stmt, `end the whole && chain with || exit to stop there, or write "if A; then B; fi" if it is a condition`)
 	}
 }
 
@@ -135,14 +151,19 @@ func (h *hiddenFailures) inOperands(stmt *syntax.Stmt) {
 func (h *hiddenFailures) visit(node syntax.Node) bool {
 	switch node := node.(type) {
 	case *syntax.DeclClause:
-		h.inSubstitutions(node, "assign the value first, and declare the variable afterwards")
+		// In a function, declaring a variable after its assignment would create another, empty one.
+		if keyword := node.Variant.Value; keyword == "export" || keyword == "readonly" {
+			h.inSubstitutions(node, "write NAME=$(…); "+keyword+" NAME")
+		} else {
+			h.inSubstitutions(node, "write "+keyword+" NAME; NAME=$(…)")
+		}
 	case *syntax.WordIter:
 		h.inSubstitutions(node, "assign its output to a variable before the loop")
 	case *syntax.BinaryCmd:
-		return node.Op != syntax.OrStmt
+		return node.Op != syntax.OrStmt || !slices.Contains([]string{"true", ":"}, programOf(node.Y))
 	case *syntax.CallExpr:
 		if slices.Equal(Words(node), []string{"wait"}) {
-			*h = append(*h, fmt.Sprintf("wait on line %d succeeds even if a command in the background fails: keep each $! in a variable, and write wait $pid for each", node.Pos().Line()))
+			*h = append(*h, fmt.Sprintf("wait on line %d succeeds even if a command in the background fails: keep each $! in a variable, and write wait $pid for each, or write wait || true", node.Pos().Line()))
 		}
 	}
 	return true
@@ -152,7 +173,11 @@ func (h *hiddenFailures) inSubstitutions(node syntax.Node, fix string) {
 	syntax.Walk(node, func(node syntax.Node) bool {
 		substitution, ok := node.(*syntax.CmdSubst)
 		if ok && len(substitution.Stmts) == 1 {
-			h.add(substitution.Stmts[0], fix)
+			first := substitution.Stmts[0]
+			for chain, _ := first.Cmd.(*syntax.BinaryCmd); chain != nil && chain.Op == syntax.AndStmt; chain, _ = first.Cmd.(*syntax.BinaryCmd) {
+				first = chain.X
+			}
+			h.add(first, fix+", or add || true inside the parentheses to ignore that")
 		}
 		return !ok
 	})

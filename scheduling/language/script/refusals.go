@@ -29,7 +29,7 @@ func Refusals(spec *model.JobSpec) (errs []*model.FieldError) {
 		for _, name := range slices.Sorted(maps.Keys(task.Env)) {
 			refuse("env", checkLength("the variable "+name, name+"="+task.Env[name]))
 		}
-		attribute, checks := "args", []error{checkReferences(spec, task), checkArithmetic(spec, task), checkBackground(task), checkSubstitutions(task)}
+		attribute, checks := "args", []error{checkReferences(spec, task), checkBackground(task), checkSubstitutions(task)}
 		if task.DriverKind().Shell {
 			attribute, checks = "command", append(checks, checkShebang(task), checkHiddenFailures(task))
 		} else {
@@ -122,7 +122,7 @@ func checkReferences(spec *model.JobSpec, task *model.Task) error {
 		if evaluator := u.evaluator(); evaluator != "" && mayBeCode(spec, task, u.reference) {
 			fix := t.useEnv(u)
 			if evaluator == arithmetic {
-				fix = useNumber
+				fix = `give the param type = "number" or one_of, or convert the value with tonumber`
 			}
 			return t.errorAt(u, fmt.Sprintf("is in %s, where a shell would run commands in its value: %s", evaluator, fix))
 		}
