@@ -329,16 +329,20 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 			copies = append(copies, more...)
 		}
 	}
-	if n.Name == "coalesce" && readsLast {
-		return &nonEmpty{n}, copies
+	return c.wrapCall(n, readsLast), copies
+}
+
+// wrapCall returns the node that evaluates a compiled call. readsLast is true if its last argument has a reference.
+func (c *compiler) wrapCall(n *hclsyntax.FunctionCallExpr, readsLast bool) hclsyntax.Expression {
+	switch {
+	case n.Name == "coalesce" && readsLast:
+		return &nonEmpty{n}
+	case n.Name == "contains" && len(n.Args) == 2:
+		return &search{n}
+	case len(n.Args) == 1 && (n.Name == "jsondecode" || rewriters[n.Name] != nil):
+		return &exactCall{n, c.evaluator}
 	}
-	if n.Name == "contains" && len(n.Args) == 2 {
-		return &search{n}, copies
-	}
-	if len(n.Args) == 1 && (n.Name == "jsondecode" || rewriters[n.Name] != nil) {
-		return &exactCall{n, c.evaluator}, copies
-	}
-	return n, copies
+	return n
 }
 
 // ReferenceName spells a reference as a job's texts do; tasks["a"] is the same as tasks.a. ok is false if a step is

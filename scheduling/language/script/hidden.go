@@ -163,7 +163,8 @@ func (h *hiddenFailures) visit(node syntax.Node) bool {
 		return node.Op != syntax.OrStmt || !slices.Contains([]string{"true", ":"}, programOf(node.Y))
 	case *syntax.CallExpr:
 		if slices.Equal(Words(node), []string{"wait"}) {
-			*h = append(*h, fmt.Sprintf("wait on line %d succeeds even if a command in the background fails: keep each $! in a variable, and write wait $pid for each, or write wait || true", node.Pos().Line()))
+			*h = append(*h, fmt.Sprintf("wait on line %d succeeds even if a command in the background fails: "+
+				"keep each $! in a variable, and write wait $pid for each, or write wait || true", node.Pos().Line()))
 		}
 	}
 	return true

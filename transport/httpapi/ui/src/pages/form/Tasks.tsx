@@ -82,19 +82,14 @@ function HandlerFields({ task, change }: TaskProps) {
 const defaultShells = ["bash -euo pipefail", "#! line"];
 
 function ScriptFields({ task, change }: TaskProps) {
-  // What the user types stays in the field, even if it is the default.
-  const [shell, setShell] = useState(defaultShells.includes(task.shell ?? "") ? "" : task.shell);
   return (
     <>
       <Input
         label={t("Shell")}
         name="shell"
         placeholder={defaultShells[0]}
-        value={shell}
-        onChange={(typed) => {
-          setShell(typed);
-          change({ shell: typed.trim() || undefined });
-        }}
+        value={defaultShells.includes(task.shell ?? "") ? "" : task.shell}
+        onChange={(shell) => change({ shell: shell || undefined })}
       />
       <TaskText
         script
