@@ -103,7 +103,7 @@ var requestsAtTheLimits = []largeRequest{
 	{"empty args", "PUT /v1/jobs", 422, bodyOf(5*mib, `{"jobs":[{"name":"a","tasks":[{"name":"t","command":"x","args":[`, `"",`, `""]}]}]}`)},
 	{"params", "POST /v1/jobs/hook/run", 422, bodyOf(4*mib, `{"params":{`, `"%d":0,`, `"a":0}}`)},
 	{"nested param", "POST /v1/jobs/hook/run", 400, bodyOf(bodyLimit, `{"params":{"p":[`, `{},`, `0]}}`)},
-	{"long field", "POST /v1/jobs/hook/call", 201, bodyOf(bodyLimit, `a=`, `<`, `a`)},
+	{"long field", "POST /v1/jobs/hook/call", 201, bodyOf(bodyLimit, `p=1&a=`, `<`, `a`)},
 	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, `locals { a = [`, `1,`, `1] }`)},
 	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, ``, "a\n", ``)},
 	{"HCL jobs", "PUT /v1/jobs hcl", 200, bodyOf(fileLimit, ``, "job \"j%d\" {\n  schedule { cron = \"0 3 * * *\" }\n  task \"t\" { command = \""+strings.Repeat("x", 360)+"\" }\n}\n", ``)},

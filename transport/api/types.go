@@ -262,7 +262,7 @@ type Called struct {
 	Params map[string]string `json:"params,omitempty"`
 	// Ignored explains why no run was started. It is set for a test of a webhook, and for a push that deletes a branch or a tag.
 	Ignored string `json:"ignored,omitempty"`
-	// Warnings describes probable mistakes, such as a body that sets none of the trigger's parameters.
+	// Warnings describes probable mistakes, such as an event of a Git service that sets none of the trigger's parameters.
 	Warnings []string `json:"warnings,omitempty"`
 }
 

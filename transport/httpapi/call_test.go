@@ -45,11 +45,11 @@ func TestACallerCanDoNothingElse(t *testing.T) {
 func TestBodiesOfCalls(t *testing.T) {
 	w := callable(t)
 	for body, ref := range map[string]string{
-		``: "main", `{}`: "main", `plain text`: "main", `{"ref": null}`: "main",
+		``: "main", `{}`: "main", `{"params": {}}`: "main", `{"ref": null, "code": "x"}`: "main",
 		`ref=v1&other=2`:               "v1",
 		`{"params": {"ref": "v2"}}`:    "v2",
 		"\uFEFF" + `{"ref": 3}` + "\n": "3",
-		`{"ref": "refs/heads/数据", "force": "yes", "params": {}, "commits": [{"id": 1}]}`: "refs/heads/数据",
+		`{"ref": "refs/heads/数据", "params": {}, "commits": [{"id": 1}]}`: "refs/heads/数据",
 	} {
 		called := answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", body, "Content-Type", "text/plain"), 201)
 		run := w.store.Read().Run(called.RunID)
@@ -66,6 +66,32 @@ func TestBodiesOfCalls(t *testing.T) {
 	} {
 		wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", body), 400, api.CodeBadRequest, says)
 	}
+}
+
+func TestACallNeverRunsWithADefaultInPlaceOfItsValue(t *testing.T) {
+	w := callable(t)
+	for body, says := range map[string]string{
+		`tag=v2`:               `the field "tag", but sets none of the trigger's params (ref, code)`,
+		`v2`:                   `the field "v2"`,
+		`{"ref": null}`:        `the field "ref"`,
+		`{"params": ["v2"]}`:   `the field "params"`,
+		`ref=v2&force=yes`:     `may not give "force"`,
+		payloadForm(`{"a":1}`): `the field "a"`,
+	} {
+		wantError(t, w.as("hook", "POST", deployCall, body), 400, api.CodeBadRequest, says)
+	}
+	s := spec("deploy")
+	s.Params = []model.Param{{Name: "ref", Default: new("main")}}
+	s.Triggers = []model.Trigger{{Kind: model.TriggerCall}}
+	w.putJob(s, 0)
+	for _, body := range []string{`ref=v2`, `{"ref": "v2"}`} {
+		wantError(t, w.as("hook", "POST", deployCall, body), 400, api.CodeBadRequest, `may not give "ref": add it to the params`)
+	}
+	for run := range w.store.Read().Runs(key("deploy")) {
+		t.Errorf("run %s was started", run.ID)
+	}
+	answer[api.Called](t, w.as("hook", "POST", deployCall, `{"status": "firing"}`), 201)
+	answer[api.Called](t, w.as("hook", "POST", deployCall, `{"ref": "refs/heads/x"}`, "X-GitHub-Event", "push"), 201)
 }
 
 func TestARepeatedCallIsOneRun(t *testing.T) {

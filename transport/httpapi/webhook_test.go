@@ -31,7 +31,6 @@ func TestWebhooksSetParams(t *testing.T) {
 		"params and comment":   {body: `{"params": {"ref": "v2"}, "comment": "x"}`, ref: "v2"},
 		"unrelated params":     {body: `{"params": {"page": 1}, "ref": "v2"}`, ref: "v2"},
 		"same value twice":     {body: `{"params": {"ref": "v2"}, "ref": "v2"}`, ref: "v2"},
-		"params as a list":     {body: `{"params": ["v2"]}`},
 	} {
 		called := answer[api.Called](t, w.as("hook", "POST", deployCall, c.body, cmp.Or(c.header, "X-Other"), c.event), 201)
 		if got := w.store.Read().Run(called.RunID).Params["ref"]; got != cmp.Or(c.ref, "main") {
@@ -104,7 +103,7 @@ func TestADeletedBranchStartsOnlyJobsThatAskForIt(t *testing.T) {
 			t.Errorf("%q: the response is %+v", c, called)
 		}
 	}
-	answer[api.Called](t, w.as("hook", "POST", deployCall, "after=0"), 201) // not from a Git service
+	answer[api.Called](t, w.as("hook", "POST", deployCall, "ref=v1&after=0"), 201) // not from a Git service
 
 	s := spec("deploy")
 	s.Params = []model.Param{{Name: "deleted", Default: new("false")}}

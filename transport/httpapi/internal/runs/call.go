@@ -40,10 +40,11 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	body := parseCallBody(data)
+	body.fromGit = cmp.Or(r.Header.Get("X-GitHub-Event"), r.Header.Get("X-Gitlab-Event"), r.Header.Get("X-Gitea-Event")) != ""
 	if isTestDelivery(r.Header, body) {
 		return a.acknowledgeTest(w, key)
 	}
-	if deletesRef(r.Header, body) {
+	if deletesRef(body) {
 		if a.ignoresDeletions(key) {
 			return respond.JSON(w, http.StatusOK, api.Called{Job: key, Ignored: deletionIgnored})
 		}
@@ -72,10 +73,9 @@ func isTestDelivery(header http.Header, body *callBody) bool {
 }
 
 // deletesRef reports whether the request is a push that deletes a branch or a tag. Its new commit consists of zeros.
-func deletesRef(header http.Header, body *callBody) bool {
-	fromGit := cmp.Or(header.Get("X-GitHub-Event"), header.Get("X-Gitlab-Event"), header.Get("X-Gitea-Event")) != ""
+func deletesRef(body *callBody) bool {
 	var after string
-	return fromGit && json.Unmarshal(body.event["after"], &after) == nil && after != "" && strings.Trim(after, "0") == ""
+	return body.fromGit && json.Unmarshal(body.event["after"], &after) == nil && after != "" && strings.Trim(after, "0") == ""
 }
 
 // ignoresDeletions reports whether a job can be called, but has not asked for the pushes that delete a branch or a tag.

@@ -35,6 +35,8 @@ type callBody struct {
 	event callFields
 	// err is the reason why the body could not be parsed, and eventErr the reason why payloadField could not.
 	err, eventErr error
+	// fromGit reports whether the body is an event of a Git service, whose fields the owner of the webhook cannot choose.
+	fromGit bool
 }
 
 // parseCallBody recognizes the format by the content, because curl -d declares JSON as a form.
@@ -91,8 +93,8 @@ func (b *callBody) fieldsFor(allowed []string) (callFields, error) {
 }
 
 // params returns the values that the body sets for the params of the job's call trigger. They may be fields of the body,
-// or of an object "params" as in a request to start a run. The warnings name the params that the body may have been
-// meant to set.
+// or of an object "params" as in a request to start a run. It fails if the run would use a default in place of a value that
+// the caller has sent. The warnings name the params that an event of a Git service does not set.
 func (b *callBody) params(spec *model.JobSpec) (params map[string]string, warnings []string, err error) {
 	allowed := spec.CallTrigger().Params
 	fields, err := b.fieldsFor(allowed)
@@ -108,11 +110,40 @@ func (b *callBody) params(spec *model.JobSpec) (params map[string]string, warnin
 	if err := addNestedParams(values, fields, spec); err != nil {
 		return nil, nil, err
 	}
-	params, err = decode.Params(values)
-	if err == nil && len(params) == 0 && len(fields) > 0 && len(allowed) > 0 {
-		warnings = []string{"the body sets none of the trigger's params, so the run uses the default of " + strings.Join(allowed, ", ")}
+	if b.fromGit {
+		if len(values) == 0 && len(allowed) > 0 {
+			warnings = []string{"the event sets none of the trigger's params, so the run uses the default of " + strings.Join(allowed, ", ")}
+		}
+	} else if err := checkIgnoredFields(values, fields, spec); err != nil {
+		return nil, nil, err
 	}
+	params, err = decode.Params(values)
 	return params, warnings, err
+}
+
+// checkIgnoredFields refuses a body with a field that was meant to set a param, but is not among the values: one that names a
+// param which the trigger does not list, or any field if the body sets none of the trigger's params.
+func checkIgnoredFields(values, fields callFields, spec *model.JobSpec) error {
+	allowed := spec.CallTrigger().Params
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		switch param := input.Name(name); {
+		case spec.Param(param) != nil && !slices.Contains(allowed, param):
+			return respond.BadRequest(`a call may not give %q: add it to the params of the job's trigger "call", or remove it from the body`, name)
+		case len(values) == 0 && len(allowed) > 0 && !isEmptyParams(name, fields[name]):
+			return respond.BadRequest("the body has the field %.64q, but sets none of the trigger's params (%s): set one of them, or send no body to use their defaults",
+				name, strings.Join(allowed, ", "))
+		}
+	}
+	return nil
+}
+
+// isEmptyParams reports whether a field is an object "params" without any values.
+func isEmptyParams(name string, value json.RawMessage) bool {
+	if name != "params" {
+		return false
+	}
+	nested, err := parseObject(value)
+	return err == nil && len(nested) == 0
 }
 
 // addNestedParams adds the fields of the object "params" to values. A service may use that name for data of its own, so
