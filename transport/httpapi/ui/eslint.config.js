@@ -12,7 +12,8 @@ export default defineConfig(
   js.configs.recommended,
   {
     files: ["src/**/*.{ts,tsx}"],
-    extends: [ts.configs.strictTypeChecked, hooks.configs["recommended-latest"]],
+    extends: [ts.configs.strictTypeChecked],
+    plugins: { "react-hooks": hooks },
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     linterOptions: { reportUnusedDisableDirectives: "error" },
     rules: {
@@ -21,6 +22,8 @@ export default defineConfig(
         { allowNumber: true, allowAny: false, allowBoolean: false, allowNullish: false, allowRegExp: false },
       ],
       "@typescript-eslint/no-confusing-void-expression": ["error", { ignoreArrowShorthand: true }],
+      // The other rules of the plugin are for the React Compiler, which Preact does not use.
+      "react-hooks/rules-of-hooks": "error",
       "react-hooks/exhaustive-deps": "error",
       "no-eval": "error",
       "no-new-func": "error",

@@ -14,9 +14,12 @@ export const Field = ({ label, hint, ...input }: FieldProps) => (
   </label>
 );
 
-export const Check = ({ label, ...input }: FieldProps) => (
+/** The attributes that inputs of every type have. */
+type CommonProps = Omit<FieldProps, "type" | "role" | "list">;
+
+export const Check = ({ label, type = "checkbox", ...input }: CommonProps & { type?: "checkbox" | "radio" }) => (
   <label class="check">
-    <input type="checkbox" {...input} />
+    <input type={type} {...input} />
     {label}
   </label>
 );
@@ -38,7 +41,7 @@ export const Select = ({ label, hint, options, ...select }: SelectProps) => (
 );
 
 /** A date and a time in a zone, which the label names because the dialog covers the heading of the page. */
-export const TimeField = ({ label, zone, ...input }: FieldProps & { zone: string }) => (
+export const TimeField = ({ label, zone, ...input }: CommonProps & { zone: string }) => (
   <Field label={`${label} (${zoneLabel(zone)})`} type="datetime-local" min="1971-01-02T00:00" max="2199-12-31T00:00" {...input} />
 );
 

@@ -119,7 +119,7 @@ function Row<T>({ table, row, index }: { table: Props<T>; row?: T; index: number
 
 /** The rows from `first` to `last`. Those that scrolling leaves in sight stay the same elements, which Preact skips. */
 function useBody<T>(table: Props<T>, first: number, last: number): VNode[] {
-  const before = useRef<{ table: Props<T>; first: number; body: VNode[] }>();
+  const before = useRef<{ table: Props<T>; first: number; body: VNode[] }>(undefined);
   const kept = before.current?.table === table ? before.current : undefined;
   const body = Array.from({ length: last - first }, (_, i) => {
     const index = first + i;
@@ -148,7 +148,7 @@ export function Table<T>(props: Props<T>) {
   // A row that has become the current one is brought into sight, once.
   const current = isCurrent && rows ? rows.findIndex(isCurrent) : -1;
   const currentKey = rows?.[current] && keyOf(rows[current]);
-  const revealed = useRef<string>();
+  const revealed = useRef<string>(undefined);
   useLayoutEffect(() => {
     const element = scroller.current;
     if (!element || !currentKey || revealed.current === currentKey) return;
@@ -158,7 +158,7 @@ export function Table<T>(props: Props<T>) {
   }, [current, currentKey, rowHeight]);
 
   // Rows that arrive above do not move what a person has scrolled to.
-  const anchor = useRef<{ key: string; at: number }>();
+  const anchor = useRef<{ key: string; at: number }>(undefined);
   useLayoutEffect(() => {
     const was = anchor.current;
     const moved =

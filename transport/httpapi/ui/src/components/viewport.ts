@@ -5,7 +5,7 @@ import { useCallback, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { numberParam, replaceParams, visit } from "../router";
 
 /** The inner size of an element, in CSS pixels. */
-export function useSize(ref: RefObject<HTMLElement>): { width: number; height: number } {
+export function useSize(ref: RefObject<HTMLElement | null>): { width: number; height: number } {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const element = ref.current;
@@ -40,7 +40,7 @@ export interface Rows {
 const margin = 6;
 
 /** Which of `count` rows of one height an element that scrolls has in sight. */
-export function useRows(ref: RefObject<HTMLElement>, count: number, rowHeight: number): Rows {
+export function useRows(ref: RefObject<HTMLElement | null>, count: number, rowHeight: number): Rows {
   const [scrolled, setScrolled] = useState(0);
   const { height } = useSize(ref);
   const measure = useCallback(

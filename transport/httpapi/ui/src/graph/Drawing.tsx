@@ -105,7 +105,7 @@ function Vertex({ place, of, to, current }: { place: Place; of: Box; to: string;
 }
 
 interface Props {
-  scroller: RefObject<HTMLDivElement>;
+  scroller: RefObject<HTMLDivElement | null>;
   camera: Camera;
   layout: Layout;
   /** In the order of the layout's places. */

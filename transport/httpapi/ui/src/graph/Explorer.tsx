@@ -19,9 +19,9 @@ function openingPlace(boxes: readonly Box[], { places }: Layout): Place | undefi
 }
 
 /** Keeps a vertex in the center until the user turns to the graph. Choosing another run starts that again. */
-function useOpening(frame: RefObject<HTMLElement>, show: Camera["show"], place: Place | undefined): void {
+function useOpening(frame: RefObject<HTMLElement | null>, show: Camera["show"], place: Place | undefined): void {
   const run = param("run");
-  const usedFor = useRef<string>();
+  const usedFor = useRef<string>(undefined);
   useLayoutEffect(() => {
     const abort = new AbortController();
     for (const type of ["pointerdown", "pointermove", "wheel", "focusin"]) {
@@ -29,7 +29,7 @@ function useOpening(frame: RefObject<HTMLElement>, show: Camera["show"], place: 
     }
     return () => abort.abort();
   }, [frame, run]);
-  const opened = useRef<Camera["show"]>();
+  const opened = useRef<Camera["show"]>(undefined);
   useLayoutEffect(() => {
     const isNewLayout = opened.current !== show;
     opened.current = show;

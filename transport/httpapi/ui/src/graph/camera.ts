@@ -58,7 +58,7 @@ function scaleInAddress(): number {
 }
 
 /** Controls the element that scrolls a drawing. The scale is `zoom` in the address. */
-export function useCamera(scroller: RefObject<HTMLElement>, layout: Layout): Camera {
+export function useCamera(scroller: RefObject<HTMLElement | null>, layout: Layout): Camera {
   const [shot, setShot] = useState<Shot>(() => ({ scale: scaleInAddress() }));
   const { scale } = shot;
   const drawnScale = useRef(scale);

@@ -31,7 +31,7 @@ function fontOf(element: HTMLElement): { column: number; widthOf: Ruler } | unde
 }
 
 /** Returns the rows wrapped at the width of an element if the user prefers that, and otherwise unchanged. */
-export function useWrapped(scroller: RefObject<HTMLElement>, rows: Row[]): Row[] {
+export function useWrapped(scroller: RefObject<HTMLElement | null>, rows: Row[]): Row[] {
   const { width } = useSize(scroller);
   const element = wrapping.value === "on" && width > 0 ? scroller.current : null;
   const font = useMemo(() => element && fontOf(element), [element]);

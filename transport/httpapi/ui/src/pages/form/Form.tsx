@@ -1,4 +1,5 @@
-import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState, type MutableRef } from "preact/hooks";
+import type { RefObject } from "preact";
+import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { asApiError } from "../../api/client";
 import { homeNamespace } from "../../api/identity";
 import { owner } from "../../api/owner";
@@ -114,7 +115,7 @@ interface Props {
   job: string;
   reload: () => void;
   /** Receives the job that the form would save, while the form has changes. */
-  changed: MutableRef<Draft | undefined>;
+  changed: RefObject<Draft | undefined>;
 }
 
 function Fields({ job, original, reload, changed }: Props & { original: Draft }) {
@@ -257,7 +258,7 @@ function EditAsHcl({ job, changed }: Omit<Props, "reload">) {
 export function Form() {
   const job = param("job");
   const [loads, setLoads] = useState(0);
-  const changed = useRef<Draft>();
+  const changed = useRef<Draft>(undefined);
   return (
     <Page
       title={job ? t("Edit {job}", { job: jobLabel(job) }) : t("New job")}

@@ -54,7 +54,7 @@ function markAt(lane: Lane | undefined, span: Span, width: number, x: number): M
 export function Plot({ label, lanes, laneHeight, span, zone, axis = false, onOpen, onSpan }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const drag = useRef<{ x: number; moved: boolean }>();
+  const drag = useRef<{ x: number; moved: boolean }>(undefined);
   const [hover, setHover] = useState<{ mark: Mark; x: number; y: number }>();
   const { width } = useSize(frame);
   const top = axis ? axisHeight : 0;

@@ -26,7 +26,7 @@ function coveringPreset({ rows: [all] }: Timeline, older: RunRecordList): Preset
  * runs in one spot of the usual day. The choice is kept once there is a history, so that the axis does not change later.
  */
 export function useOpeningPreset(needed: boolean): Preset | undefined {
-  const chosen = useRef<Preset>();
+  const chosen = useRef<Preset>(undefined);
   const ask = (path: string, params: object) => (needed && !chosen.current ? url(path, { namespace: "*", ...params }) : null);
   const byMinute = { group: "all", bins: true, from: usualPreset, to: "+0s", px: minutesOfDay };
   const recent = useQuery<Timeline>(ask("/v1/timeline", byMinute), { on: ["run", "fire"] });
