@@ -1,7 +1,7 @@
 # Everything that is done to this repository is a target here; .ci/run calls the
 # same ones. A machine needs Go, git and make, and gcc for the race detector. All
 # else is fetched by the go command, at versions that are pinned below or in
-# go.mod. Changing the web page takes npm, and testing it chromium.
+# go.mod. Changing the web page takes Node.js 26, and testing it chromium.
 
 SHELL       := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -9,10 +9,10 @@ SHELL       := bash
 .DEFAULT_GOAL := help
 
 GO          ?= go
-GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
-NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
+GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
+NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.1
 ACTIONLINT  := github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
-GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.9.0
+GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 # Programs for the system tests that Debian lacks or has in too old a version, as PACKAGE:PROGRAM of conda-forge.
 CONDA_TOOLS := seaweedfs:weed docker-compose:docker-compose
 # A copy of the database may be a folder: file:///srv/vulndb.
@@ -99,8 +99,8 @@ ui: $(NPM_STAMP) ## bundle the web UI into transport/httpapi/ui/dist; commit the
 	cd $(UI) && $(GO) run ./build
 
 %/node_modules/.package-lock.json: %/package-lock.json
-	@command -v npm >/dev/null || { echo "the packages in $* need npm: install it, or run make deps as root" >&2; exit 1; }
-	cd $* && npm ci --ignore-scripts --no-audit --no-fund
+	@command -v npm >/dev/null || { echo "the packages in $* need npm: install Node.js 26" >&2; exit 1; }
+	cd $* && npm ci --engine-strict --ignore-scripts --no-audit --no-fund
 
 .PHONY: packages
 packages: ## build the deb and rpm packages for this machine in dist/; FORMATS=tar or FORMATS=image builds that instead
@@ -270,7 +270,6 @@ deps: ## download Go modules and npm packages; as root, also install the program
 	  type podman crun runc catatonit >/dev/null 2>&1 && dpkg -s busybox-static >/dev/null 2>&1 || tools+=" podman crun runc catatonit busybox-static"
 	  type qemu-system-x86_64 qemu-img mmdebstrap mkfs.ext4 ssh-keygen zstd xz lz4 >/dev/null 2>&1 ||
 	    tools+=" qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring e2fsprogs openssh-client zstd xz-utils lz4"
-	  type node npm >/dev/null 2>&1 || tools+=" nodejs npm"
 	  type "$$chromium" >/dev/null 2>&1 || tools+=" chromium"
 	  type certutil >/dev/null 2>&1 || tools+=" libnss3-tools"
 	  type nvim >/dev/null 2>&1 || tools+=" neovim"

@@ -21,8 +21,11 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false # the tests run as root, with root's caches
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       # "make deps" takes the programs that Ubuntu lacks from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
         with:
@@ -47,5 +50,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: make dist

@@ -108,7 +108,7 @@ func TestJSONNamesThePlace(t *testing.T) {
 		"{\n\u00A0\"name\":\"x\"}": `line 2: invalid JSON: "\u00a0" is U+00A0 no-break space, which looks like a space or is invisible: replace it with a plain space, or remove it`,
 		`{"name":"x"，"off":1}`:     `line 1: invalid JSON: "，" is U+FF0C, which only looks like ',': write ','`,
 		`{"name":Köln}`:            `line 1: invalid JSON: invalid character 'K' looking for beginning of value`,
-		`{"name":日本}`:              `line 1: invalid JSON: unexpected '日'; strings must be in quotes`,
+		`{"name":日本}`:              `line 1: invalid JSON: invalid character '日' looking for beginning of value`,
 
 		`{"count":"1KiB"}`: "line 1: count: expected a whole number within the allowed range, but this is a string: in JSON, a size is a number of bytes: write 1024",
 		`{"count":"7"}`:    "line 1: count: expected a whole number within the allowed range, but this is a string: write 7, without quotes",

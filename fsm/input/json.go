@@ -55,14 +55,13 @@ func explain(text []byte, target reflect.Type, err error) *Error {
 	return errorAt(text, 0, "%s", strings.TrimPrefix(err.Error(), "json: "))
 }
 
-// explainSyntax names the character, of which encoding/json shows the first byte alone.
+// explainSyntax reports the invalid character, which is the last one that the decoder has read.
 func explainSyntax(text []byte, err *json.SyntaxError) *Error {
-	at := max(0, min(int(err.Offset)-1, len(text)))
-	if like, ok := FindLookAlike(string(text[at:min(at+utf8.UTFMax, len(text))])); ok && like.Offset == 0 {
+	read := text[:min(int(err.Offset), len(text))]
+	last, size := utf8.DecodeLastRune(read)
+	at := len(read) - size
+	if like, ok := FindLookAlike(string(last)); ok {
 		return errorAt(text, at, "invalid JSON: %s", like)
-	}
-	if r, size := utf8.DecodeRune(text[at:]); size > 1 {
-		return errorAt(text, at, "invalid JSON: unexpected %q; strings must be in quotes", r)
 	}
 	return errorAt(text, at, "invalid JSON: %s", err)
 }

@@ -166,9 +166,7 @@ var (
 // skipReason returns the last message in the output of a skipped test, on one line.
 func skipReason(output []string) string {
 	text := strings.Join(output, "")
-	if end := strings.LastIndex(text, "--- SKIP: "); end >= 0 {
-		text = text[:end]
-	}
+	text, _, _ = strings.CutLast(text, "--- SKIP: ")
 	messages := logPrefix.Split(text, -1)
 	reason := strings.Join(strings.Fields(messages[len(messages)-1]), " ")
 	if reason == "" {

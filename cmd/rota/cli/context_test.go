@@ -165,7 +165,7 @@ func TestContextUsage(t *testing.T) {
 		"context set new --addr a --context b":                 "remove the flag",
 		"context set new --addr a --key-file /nowhere":         "/nowhere",
 		"context set new --addr a --key-file a --token-file b": "use only one of",
-		"context new": "unknown command",
+		"context new":                                          "unknown command",
 	} {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != 2 || !strings.Contains(got.stderr, want) {
 			t.Errorf("rota %s: %v, want %q", args, got, want)

@@ -62,8 +62,8 @@ func (r *Result) addContainerFailure(text string) {
 	if text == "" || r.Reason != "" {
 		return
 	}
-	if at := strings.LastIndex(string(r.Tail), "Error: "); at >= 0 { // podman's own
-		line, _, _ := strings.Cut(string(r.Tail[at+len("Error: "):]), "\n")
+	if _, podmanError, found := strings.CutLast(string(r.Tail), "Error: "); found {
+		line, _, _ := strings.Cut(podmanError, "\n")
 		text += ": " + strings.ToValidUTF8(line, "\uFFFD")
 	}
 	r.ExitResult, r.Error = model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, text

@@ -65,7 +65,7 @@ var chinese = map[string]string{
 	"the alert about %s is closed":                                      "关于 %s 的告警已关闭",
 	"%s, and the alert has been closed since":                           "%s，该告警现已关闭",
 	"%s; a later run has succeeded, but that does not make up the work": "%s；之后的运行已成功，但这些工作尚未补跑",
-	otherGroupsAdvice:                                                   "该作业失败的参数组合过多，无法逐一跟踪；请用 rota runs --failed 查找这些运行，并用 rota dismiss 结束此告警",
+	otherGroupsAdvice: "该作业失败的参数组合过多，无法逐一跟踪；请用 rota runs --failed 查找这些运行，并用 rota dismiss 结束此告警",
 	// Labels.
 	"Reason": "原因", "Next": "建议", "Error": "错误", "Task": "任务", "Time": "时间", "In all": "合计",
 	"Scheduled": "计划时间", "Started": "开始时间", "Ended": "结束时间", "Problem since": "问题开始于",

@@ -127,9 +127,9 @@ func earlierNodes(v *fsm.View, run *model.Run, task, requirements string) map[st
 // hostName returns the name that a node had while it was a member. A host that is reinstalled joins as a new node, and its
 // old node is renamed to NAME.PREFIX, where PREFIX is the beginning of its ID.
 func hostName(n *model.Node) string {
-	dot := strings.LastIndex(n.Name, ".")
-	if n.Status == model.NodeLeft && dot >= 0 && strings.HasPrefix(n.ID, n.Name[dot+1:]) {
-		return n.Name[:dot]
+	name, suffix, found := strings.CutLast(n.Name, ".")
+	if n.Status == model.NodeLeft && found && strings.HasPrefix(n.ID, suffix) {
+		return name
 	}
 	return n.Name
 }

@@ -139,8 +139,8 @@ func writeWrapped(w *app.Output, prefix, text string, width int) {
 
 func completeTopic(_ *cobra.Command, args []string, typed string) (topics []string, _ cobra.ShellCompDirective) {
 	block := joblang.File()
-	if dot := strings.LastIndexByte(typed, '.'); dot >= 0 {
-		block = joblang.Find(typed[:dot])
+	if parent, _, nested := strings.CutLast(typed, "."); nested {
+		block = joblang.Find(parent)
 	}
 	if block != nil && len(args) == 0 {
 		for _, child := range block.Accepted("") {
