@@ -1,6 +1,8 @@
 package cron
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,7 +23,7 @@ func TestScheduleAgreesWithGronxInUTC(t *testing.T) {
 			continue
 		}
 		start := time.Unix(1_800_000_000+g.Int64N(400_000_000), 0).UTC()
-		want, err := gronx.NextTickAfter(m.text, start, false)
+		want, err := gronx.NextTickAfter(closeWeekdaySteps(m.text), start, false)
 		if err != nil {
 			gaveUp++
 			continue
@@ -35,4 +37,13 @@ func TestScheduleAgreesWithGronxInUTC(t *testing.T) {
 	if gaveUp*20 > compared {
 		t.Errorf("gronx gave up on %d expressions and answered %d: the comparison is hollow", gaveUp, compared)
 	}
+}
+
+var openStep = regexp.MustCompile(`(^|,)(\d)/`)
+
+// closeWeekdaySteps rewrites a step such as 3/2 in the weekday field as 3-6/2. This package ends such a step on
+// Saturday, whereas gronx continues to 7, which is Sunday.
+func closeWeekdaySteps(expression string) string {
+	otherFields, weekdays, _ := strings.CutLast(expression, " ")
+	return otherFields + " " + openStep.ReplaceAllString(weekdays, "$1$2-6/")
 }
