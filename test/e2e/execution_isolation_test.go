@@ -53,7 +53,7 @@ func TestIsolatedJobs(t *testing.T) {
 func isolatedEndings(t *testing.T, c *cluster.Cluster) {
 	t.Helper()
 	tasks := append(hogs(), model.Task{
-		Name: "slow", Driver: model.DriverShell, Timeout: model.Duration(100 * time.Millisecond), Command: `trap 'exit 9' TERM; sleep 1000 & wait`,
+		Name: "slow", Driver: model.DriverShell, Timeout: model.Duration(100 * time.Millisecond), Command: `trap 'exit 9' TERM; sleep 1000 & wait $!`,
 	}, model.Task{Name: "first", Driver: model.DriverShell, Command: `[ $(cat /proc/1/comm) = rota-init ] && [ $$ -lt 100 ]`})
 	wants := map[string]ending{
 		"slow": {Outcome: model.AttemptTimeout, Code: 9}, "first": {Outcome: model.AttemptSucceeded},

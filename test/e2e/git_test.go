@@ -101,8 +101,8 @@ func TestJobsFromGit(t *testing.T) {
 	want(viewer(everything("apply")...), 1, "requires an operator or an admin")
 
 	git("add", ".")
-	edit("default/report.hcl", "echo two", "echo ```2 @all")
-	want(viewer("plan", dir, "--recursive", "--markdown"), 3, "! report\n", "\n-     echo two\n+     echo ```2 @all\n", "1 to change")
+	edit("default/report.hcl", "echo two", "echo '```2' @all")
+	want(viewer("plan", dir, "--recursive", "--markdown"), 3, "! report\n", "\n-     echo two\n+     echo '```2' @all\n", "1 to change")
 	git("commit", "-qam", "first")
 	want(c.CLI(node, everything("apply")...), 0)
 	edit("default/report.hcl", "echo one", "echo 1")
@@ -125,10 +125,13 @@ func TestJobsFromGit(t *testing.T) {
 		t.Errorf("want three jobs, a pool, a calendar and a receiver:\n%s", left)
 	}
 
-	const onlyJSON = `{"jobs": [{"name": "r", "tasks": [{"name": "t", "command": "false", "retry": {"backoff": "1s"}}]}],
-		"defaults": [{"namespace": "lax", "retry": {"backoff": "1s"}}]}`
-	for _, command := range []string{"validate", "apply"} {
-		want(c.StartCLI(node, onlyJSON, command, "-").Wait(), 0, "job r: tasks[0].retry: a retry block must", "namespace lax: retry: a retry block must")
+	// JSON is held to the same rules as HCL.
+	for text, refusal := range map[string]string{
+		`{"jobs": [{"name": "r", "tasks": [{"name": "t", "command": "false", "retry": {"backoff": "1s"}}]}]}`: "r: tasks[0].retry: a retry block must",
+		`{"defaults": [{"namespace": "lax", "retry": {"backoff": "1s"}}]}`:                                    "lax: retry: a retry block must",
+	} {
+		for _, command := range []string{"validate", "apply"} {
+			want(c.StartCLI(node, text, command, "-").Wait(), 2, refusal)
+		}
 	}
-	want(c.StartCLI(node, want(viewer("export"), 0, "a job file in JSON"), "plan", "-").Wait(), 0, "job r: tasks[0].retry")
 }

@@ -180,7 +180,7 @@ func TestSecretValuesAreNeitherStoredNorShown(t *testing.T) {
 		t.Errorf("the retry has not resumed the called run: %+v", calls)
 	}
 
-	ask(t, c, n, "run", "--wait", "flow")
+	ask(t, c, n, "run", "--wait", "flow", "--param", "plain="+markPlain)
 	past{t, c, n}.expect(0, "Archived", "status", id)
 	s.searchViewer()
 	s.search("the alerts", []byte(s.alerts()))

@@ -29,6 +29,10 @@ job "数据备份" {
     depends_on = ["导出"]
     command    = "echo"
     args       = ["${tasks.导出.output}", "${node.labels.größe}"]
+    constraint {
+      attribute = "label.größe"
+      value     = "groß"
+    }
   }
 }
 job "每秒" {
@@ -70,7 +74,7 @@ func TestNamesOfEveryScript(t *testing.T) {
 		}
 		id := strings.TrimSpace(run("", "run", "--quiet", "--wait", "--param", "日期=今天", "数据备份"))
 		run("数据备份 导出 Müller 今天 今天\n", "logs", id, "导出")
-		run("数据备份 导出 Müller 今天 今天 ", "logs", id, "检查")
+		run("数据备份 导出 Müller 今天 今天 groß\n", "logs", id, "检查")
 		run("数据备份 导出 ", "logs", "数据备份", "导出")
 		run("Müller", "status", id)
 		run(key, "jobs")
