@@ -5,8 +5,9 @@ const keptEnd = 14;
 export function AttemptName({ name, number }: { name: string; number?: number }) {
   const characters = Array.from(name);
   const split = characters.length > keptEnd + 6 ? -keptEnd : 0;
+  // Without the label, a screen reader would read the two parts as separate words.
   return (
-    <span class="attempt-name" title={name}>
+    <span class="attempt-name" title={name} role="group" aria-label={number === undefined ? name : `${name} #${number}`}>
       <span>{characters.slice(0, split).join("")}</span>
       <span>
         {characters.slice(split).join("")}

@@ -102,7 +102,7 @@ export function AttemptTable({ run, tries, rows, order, shown }: Props) {
       least: 200,
       text: labelOf,
       cell: (one) => (
-        <a href={showing([one])} onClick={revealLogs} aria-label={labelOf(one)} aria-current={shown.includes(one) || undefined}>
+        <a href={showing([one])} onClick={revealLogs} aria-current={shown.includes(one) || undefined}>
           <AttemptName name={one.name} number={one.attempt?.number} />
         </a>
       ),
