@@ -14,7 +14,7 @@ import { withParams } from "../../router";
 import { now } from "../../time/clock";
 import { durationText } from "../../time/format";
 import { jobId, url } from "../../urls";
-import { AttemptName } from "./AttemptName";
+import { attemptLabel, AttemptName } from "./AttemptName";
 import { hasLog, type Try } from "./attempts";
 import { axisOf, type Period } from "./axis";
 import type { Order } from "./choose";
@@ -47,8 +47,6 @@ function whyOf({ task, why }: Try): string {
   const unmet = task.state === "waiting" ? task.depends_on : undefined;
   return why || (unmet?.length ? t("after {job}", { job: unmet.slice(0, 5).join(", ") + (unmet.length > 5 ? ", …" : "") }) : "");
 }
-
-const labelOf = ({ name, attempt }: Try) => (attempt ? `${name} #${attempt.number}` : name);
 
 /** A run with more rows scrolls its table, so that the log stays in sight. */
 const maxUnscrolled = 24;
@@ -100,7 +98,7 @@ export function AttemptTable({ run, tries, rows, order, shown }: Props) {
     {
       ...sorting(t("Task"), "shard", order),
       least: 200,
-      text: labelOf,
+      text: ({ name, attempt }) => attemptLabel(name, attempt?.number),
       cell: (one) => (
         <a href={showing([one])} onClick={revealLogs} aria-current={shown.includes(one) || undefined}>
           <AttemptName name={one.name} number={one.attempt?.number} />
