@@ -55,7 +55,7 @@ func explain(text []byte, target reflect.Type, err error) *Error {
 	return errorAt(text, 0, "%s", strings.TrimPrefix(err.Error(), "json: "))
 }
 
-// explainSyntax reports the invalid character, which is the last one that the decoder has read.
+// explainSyntax describes a syntax error. The offset in err points just past the invalid character.
 func explainSyntax(text []byte, err *json.SyntaxError) *Error {
 	read := text[:min(int(err.Offset), len(text))]
 	last, size := utf8.DecodeLastRune(read)
