@@ -90,7 +90,7 @@ type Attempt struct {
 	// Truncated is true if the attempt printed more output than tail contains.
 	Truncated bool `codec:"tr,omitempty" json:"truncated,omitempty"`
 	// OutputBytes is the size of both streams after masking, including parts that were not kept. It is 0 if it is unknown.
-	OutputBytes int64 `codec:"ob,omitempty" json:"-"`
+	OutputBytes int64 `codec:"ob,omitempty" json:"output_bytes,omitempty"`
 	// ErrorLine is the line of output that is most likely to explain why the attempt did not succeed, which is usually the
 	// last line of its standard error. It has at most 200 bytes.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`

@@ -126,6 +126,8 @@ type Task struct {
 	DependsOn []string `json:"depends_on,omitempty"`
 	// WaitDriver is the task's driver if that is job, wait or approval. Such a task needs no node and has no log.
 	WaitDriver string `json:"wait_driver,omitempty"`
+	// PerNode is true if the task has one shard for each node, and those nodes have been determined.
+	PerNode bool `json:"per_node,omitempty"`
 	// Waiting explains what a task in the state waiting is waiting for, or why some shards of a task wait for the
 	// shard budget. It is omitted if the request has brief.
 	Waiting string `json:"waiting,omitempty"`

@@ -28,8 +28,9 @@ func runWithFailures() api.Run {
 
 func TestLogsFailed(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{
-		"GET /v1/runs/" + failedID: answer(http.StatusOK, runWithFailures()),
-		"GET /v1/runs/nightly":     refuse(http.StatusNotFound, api.CodeNotFound, "no such run"),
+		"GET /v1/runs/" + failedID:  answer(http.StatusOK, runWithFailures()),
+		"GET /v1/runs/" + waitingID: answer(http.StatusOK, api.Run{Run: model.Run{ID: waitingID, Job: "child", State: model.RunFailed}, Tasks: runWithFailures().Tasks[:1]}),
+		"GET /v1/runs/nightly":      refuse(http.StatusNotFound, api.CodeNotFound, "no such run"),
 		"GET /v1/runs": func(w http.ResponseWriter, r *http.Request) {
 			runs := someRuns()
 			if r.URL.Query().Get("state") == "failed" {
@@ -45,7 +46,7 @@ func TestLogsFailed(t *testing.T) {
 		want       string
 	}{
 		{"nightly", 0, 20, "Showing the first 20 of 26 failures"},
-		{failedID + " --limit 0", 0, 25, `see "rota logs ` + waitingID + ` --failed"`},
+		{failedID + " --limit 0", 0, 50, "==> child/index, shard 7, attempt 1, on n1 <=="},
 		{failedID + " index --shard 27", 0, 1, "==> index, shard 27, attempt 1, on n1 <==\nlocked\n"},
 		{failedID + " index --shard 28", 1, 0, "no matching task or shard has failed"},
 		{failedID + " publish", 1, 0, "no matching task or shard has failed"},

@@ -66,13 +66,15 @@ func servePipelines(t *testing.T) <-chan string {
 	}
 	delayed := api.Run{Run: model.Run{ID: waitingID, Namespace: "default", Job: "nightly", State: model.RunPending, WakeAt: at(2 * time.Hour)}}
 	serve(t, map[string]http.HandlerFunc{
-		"GET /v1/runs/{id}":                      answer(200, pipelineRun()),
-		"GET /v1/jobs/nightly":                   answer(200, pipelineJob()),
-		"DELETE /v1/jobs/nightly":                answer(200, api.Empty{}),
-		"POST /v1/jobs/nightly/run":              record(delayed),
-		"POST /v1/jobs/nightly/backfill":         record(api.Backfilled{}),
-		"POST /v1/runs/{id}/retry":               record(pipelineRun()),
-		"POST /v1/runs/{id}/tasks/sign-off/{do}": record(pipelineRun()),
+		"GET /v1/runs/{id}":                       answer(200, pipelineRun()),
+		"GET /v1/runs/01JN000000000000000000CHLD": answer(200, failedRun()),
+		"GET /v1/runs/{id}/logs":                  func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "from the called run\n") },
+		"GET /v1/jobs/nightly":                    answer(200, pipelineJob()),
+		"DELETE /v1/jobs/nightly":                 answer(200, api.Empty{}),
+		"POST /v1/jobs/nightly/run":               record(delayed),
+		"POST /v1/jobs/nightly/backfill":          record(api.Backfilled{}),
+		"POST /v1/runs/{id}/retry":                record(pipelineRun()),
+		"POST /v1/runs/{id}/tasks/sign-off/{do}":  record(pipelineRun()),
 		"POST /v1/runs/{id}/retry/plan": record(model.RetryPlan{RunID: waitingID, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
 			{Name: "fetch", Action: model.RetryKeeps, Reason: "it succeeded", Changed: true},
 			{Name: "hosts", Action: model.RetryMarks},

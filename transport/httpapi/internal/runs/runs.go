@@ -178,6 +178,7 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 		if t := tasks[name]; t != nil {
 			task := api.Task{RunTask: *t, DependsOn: depends[name], WaitDriver: waitDrivers[name], Running: running[name], Items: shards[name]}
 			task.Output, task.AskedAgain = t.ShownOutput(), slices.Contains(run.Renewed, name)
+			task.PerNode = len(t.Nodes) > 0
 			task.Duration, _ = t.Took()
 			row.Tasks = append(row.Tasks, task)
 		}

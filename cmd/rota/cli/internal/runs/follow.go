@@ -9,6 +9,7 @@ import (
 	"io"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
@@ -70,7 +71,7 @@ func waitRun(ctx context.Context, client *api.Client, id string) (api.Run, error
 }
 
 // follower prints the output of a run's attempts, one after the other, as they
-// write it. What runs at the same time follows after: it is all kept.
+// write it. What runs at the same time follows after: it is all kept. Only the hosts of a per_node task share a turn.
 type follower struct {
 	client *api.Client
 	out    io.Writer
@@ -78,8 +79,20 @@ type follower struct {
 	query  api.LogQuery // the parts that are the same for all attempts
 	// raw: a terminal gets the output as it is, as everything else does.
 	raw bool
-	// standalone is set if no other command can reach the cluster. The follower then also prints called runs and polls.
+	// screen is the writer that receives the output in the end, if that is not out.
+	screen io.Writer
+	// standalone is set if no other command can reach the cluster. The follower then also prints polls.
 	standalone bool
+	// oneShard is set if the user has selected a shard, whose lines need no label.
+	oneShard bool
+	// depth is the number of calls that lead to the run that is being printed.
+	depth int
+	// ofHost is set if a hostPrinter labels everything that the follower writes.
+	ofHost bool
+	// latest is the run that a hostPrinter has read last. Its streams use that instead of reading the run again.
+	latest *atomic.Pointer[api.Run]
+	// printCalled prints a called run that is not followed.
+	printCalled func(context.Context, *follower, *api.Run) error
 	// want chooses the attempts; nil means all.
 	want  func(attempt) bool
 	shown map[model.AttemptRef]bool
@@ -109,41 +122,10 @@ type follower struct {
 // errIncomplete: not all of the output that was asked for could be printed.
 var errIncomplete = errors.New("the output is not complete")
 
-// attempt is one attempt that has output.
-type attempt struct {
-	ref          model.AttemptRef
-	node, nodeID string // the state names the node of an earlier attempt by its ID alone
-	label        string // the name of its shard
-	// unstarted says why it could not be started, and so wrote nothing.
-	unstarted string
-	ended     bool
-	whyEnded  string // empty for a poll, which is expected to be repeated
-	// truncated: its node has kept the end of its output alone.
-	truncated bool
-	// prefix precedes the name of the task in a title.
-	prefix string
-	// calledRun is the ID of the run whose output is printed in place of the attempt's.
-	calledRun string
-}
-
-// newAttempt returns the attempt of that number of a shard.
-func newAttempt(shard *api.Shard, node string, a *model.Attempt) attempt {
-	ref := shard.Ref()
-	ref.Attempt = a.Number
-	one := attempt{ref: ref, label: shard.Label, node: node, nodeID: a.Node, ended: a.EndedAt != 0, truncated: a.Truncated && a.OutputError == ""}
-	if a.Outcome != model.AttemptNotYet {
-		one.whyEnded = cmp.Or(a.WhyEnded(), a.Outcome)
-	}
-	if a.Outcome == model.AttemptStartFailed {
-		one.unstarted = a.Failure()
-	}
-	return one
-}
-
 // reset prepares the follower for a run of which it has printed nothing.
 func (f *follower) reset() {
 	f.shown, f.announced, f.explained = map[model.AttemptRef]bool{}, map[model.AttemptRef]bool{}, map[taskTry][]string{}
-	f.questioned = map[model.AttemptRef]bool{}
+	f.questioned, f.latest = map[model.AttemptRef]bool{}, cmp.Or(f.latest, new(atomic.Pointer[api.Run]))
 }
 
 // follow prints until the run has ended, and returns it.
@@ -156,30 +138,16 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 func (f *follower) followFurther(ctx context.Context, id string) (api.Run, error) {
 	start := followStart{query: f.query, began: f.now()}
 	read := api.Read{Wait: blockFor}
-	for first := true; ; first = false {
+	for {
 		run, index, err := readRun(ctx, f.client, id, read)
 		if err != nil {
 			return run, err
 		}
-		shownBefore, attempts := len(f.shown), f.attemptsOf(&run)
-		for i, a := range attempts {
-			if f.shown[a.ref] || (f.want != nil && !f.want(a)) {
-				continue
-			}
-			f.shown[a.ref] = true
-			if i > 0 {
-				f.noteRestart(attempts[i-1], a)
-			}
-			if err := f.print(ctx, a, needsHeader(&run) || a.prefix != "", start.queryFor(a, first, f.now())); err != nil {
-				return run, err
-			}
+		shownBefore := len(f.shown)
+		if err := f.printNew(ctx, &run, index, &start); err != nil {
+			return run, err
 		}
-		f.announceRetries(&run)
-		if f.standalone {
-			f.notePolls(&run)
-		} else {
-			f.noteWaits(&run)
-		}
+		f.noteProgress(&run)
 		if run.State.Ended() {
 			return run, nil
 		}
@@ -191,19 +159,79 @@ func (f *follower) followFurther(ctx context.Context, id string) (api.Run, error
 	}
 }
 
+// printNew follows the attempts of a run that have not been printed. The run was read at the given index.
+func (f *follower) printNew(ctx context.Context, run *api.Run, index uint64, start *followStart) (err error) {
+	attempts := f.attemptsOf(run)
+	start.see(attempts)
+	for i := 0; i < len(attempts) && err == nil; i++ {
+		switch a := attempts[i]; {
+		case !f.isNew(a):
+		case f.labels(a):
+			f.printTaskHeader(run, a)
+			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.follow(ctx, run, index, a.ref.Task, start) })
+		default:
+			f.shown[a.ref] = true
+			if i > 0 {
+				f.noteRestart(attempts[i-1], a)
+			}
+			if a.calledRun != "" && !a.ended {
+				f.noteProgress(run) // the called run may take long
+			}
+			err = f.print(ctx, a, f.needsHeader(hasSeveralParts(run)), start.queryFor(a, start.before[a.ref], f.now()))
+		}
+	}
+	return err
+}
+
+// printAll prints what some attempts of a run have written so far. With header, each part has a title.
+func (f *follower) printAll(ctx context.Context, run *api.Run, attempts []attempt, header bool) (err error) {
+	for len(attempts) > 0 && err == nil {
+		a, n := attempts[0], 1
+		if f.labels(a) {
+			for n < len(attempts) && attempts[n].ref.Task == a.ref.Task {
+				n++
+			}
+			f.printTaskHeader(run, a)
+			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.printAll(ctx, attempts[:n]) })
+		} else {
+			err = f.print(ctx, a, f.needsHeader(header), f.query)
+		}
+		attempts = attempts[n:]
+	}
+	return err
+}
+
+// isNew reports whether an attempt is wanted and has not been printed.
+func (f *follower) isNew(a attempt) bool { return !f.shown[a.ref] && (f.want == nil || f.want(a)) }
+
+// labels reports whether a hostPrinter is to print an attempt.
+func (f *follower) labels(a attempt) bool { return a.host != "" && !f.oneShard && !f.ofHost }
+
+// needsHeader reports whether the attempts of a run need titles. Those of a called run do, unless a label identifies them.
+func (f *follower) needsHeader(severalParts bool) bool {
+	return severalParts || f.depth > 0 && !f.ofHost
+}
+
+// printTaskHeader prints the title of the per_node task of an attempt, if other output could be mistaken for its own.
+func (f *follower) printTaskHeader(run *api.Run, a attempt) {
+	if f.needsHeader(len(run.Tasks) > 1 && f.task == "") {
+		fmt.Fprintf(f.out, "==> %s <==\n", a.prefix+a.ref.Task) // the next write reports an error
+	}
+}
+
 // print copies the output of one attempt. Output that cannot be had, its node
 // being lost perhaps, is a note and no error: there is more to show.
 func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQuery) error {
-	if a.node == "" {
+	if a.calledRun != "" {
+		return f.printCall(ctx, a, q)
+	}
+	if a.node == "" && !f.ofHost {
 		a.node = f.nodeName(ctx, a.nodeID)
 	}
 	if header {
 		if _, err := fmt.Fprintf(f.out, "==> %s <==\n", a.title()); err != nil {
 			return err
 		}
-	}
-	if a.calledRun != "" {
-		return f.printCall(ctx, a.calledRun)
 	}
 	if a.unstarted != "" {
 		_, err := fmt.Fprintf(f.notes, "%s %s\n", a.title(), render.Clean(a.unstarted))
@@ -212,7 +240,7 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 	q.Task, q.Shard, q.Attempt = a.ref.Task, a.ref.Shard, a.ref.Attempt
 	out := &checkedWriter{w: f.out}
 	err := f.stream(ctx, out, a, q)
-	if out.midLine && header && f.standalone {
+	if out.midLine && (header && f.standalone || f.ofHost) {
 		fmt.Fprintln(out) // the next header begins a line
 	}
 	if out.err != nil {
@@ -252,7 +280,10 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 	noteUnreachable := sync.OnceFunc(func() {
 		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its latest output. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
 	})
-	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
+	if f.ofHost && a.hasAll && !isOneStream(q.Stream) && q.Tail == 0 && q.Lines == 0 && q.Since == "" {
+		return f.copy(out, bytes.NewReader(a.output))
+	}
+	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable, latest: f.latest}
 	if q.Follow && !a.ended {
 		var stop func()
 		ctx, stop = watch.start(ctx)
@@ -291,11 +322,12 @@ func (f *follower) nodeName(ctx context.Context, id string) string {
 
 // copy cleans what goes to a terminal: its author is not the owner of the terminal.
 func (f *follower) copy(out io.Writer, body io.Reader) error {
-	if f.raw || !render.IsTerminal(f.out) {
+	screen := cmp.Or(f.screen, f.out)
+	if f.raw || !render.IsTerminal(screen) {
 		_, err := io.Copy(out, body)
 		return err
 	}
-	cleaner := render.NewCleaner(out, render.ScreenOf(f.out).Color)
+	cleaner := render.NewCleaner(out, render.ScreenOf(screen).Color && !f.ofHost) // a color could last into the line of another host
 	_, err := io.Copy(cleaner, body)
 	return errors.Join(err, cleaner.Close())
 }
@@ -358,14 +390,6 @@ func (f *follower) waitsForStart(nodeID string, err error) bool {
 	return waits
 }
 
-func (a attempt) title() string {
-	text := fmt.Sprintf("%s, shard %s, attempt %d", a.prefix+a.ref.Task, shardTitle(a.ref.Shard, a.label), a.ref.Attempt)
-	if a.node != "" {
-		text += ", on " + a.node
-	}
-	return text
-}
-
 // checkedWriter remembers that writing failed, to distinguish that from a failed read. It also counts what is written.
 type checkedWriter struct {
 	lines, bytes int64
@@ -386,31 +410,4 @@ func (c *checkedWriter) Write(p []byte) (int, error) {
 		c.err = err
 	}
 	return n, err
-}
-
-// startedAttempts returns every attempt of the run that has begun, in the order
-// of the tasks, shards and numbers.
-func startedAttempts(run *api.Run) []attempt {
-	var all []attempt
-	for task, shard := range shardsOf(run) {
-		for k := range shard.Past {
-			if past := &shard.Past[k]; hasOutput(task, past) {
-				all = append(all, newAttempt(shard, "", past))
-			}
-		}
-		if hasOutput(task, &shard.Current) && !shard.Opener {
-			all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
-		}
-	}
-	return all
-}
-
-// hasOutput reports whether an attempt has started on a node, or has an error that stands in for its output.
-func hasOutput(task *api.Task, a *model.Attempt) bool {
-	return a.StartedAt != 0 && (task.WaitDriver == "" || a.Node != "" || a.Outcome == model.AttemptStartFailed)
-}
-
-// needsHeader reports whether the output of a run has more than one part.
-func needsHeader(run *api.Run) bool {
-	return len(run.Tasks) > 1 || (len(run.Tasks) == 1 && max(len(run.Tasks[0].Items), run.Tasks[0].Shards) > 1)
 }

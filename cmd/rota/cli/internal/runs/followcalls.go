@@ -10,24 +10,19 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// attemptsOf returns the attempts of a run that have output. For a standalone follower, they include the calls.
+// attemptsOf returns the attempts of a run that have output, and its calls.
 func (f *follower) attemptsOf(run *api.Run) (all []attempt) {
-	if !f.standalone {
-		return startedAttempts(run)
-	}
 	for i := range run.Tasks {
 		task := &run.Tasks[i]
 		all = append(all, startedAttempts(&api.Run{Tasks: run.Tasks[i : i+1]})...)
 		for k := range task.Items {
 			if shard := &task.Items[k]; calledRun(task, shard) != "" {
-				all = append(all, attempt{ref: shard.Ref(), label: shard.Label, calledRun: calledRun(task, shard)})
+				all = append(all, attempt{ref: shard.Ref(), label: shard.Label, host: hostOf(task, shard), ended: !shard.Wait.HasChild(), calledRun: calledRun(task, shard)})
 			}
 		}
 	}
-	if run.Caller != nil {
-		for i := range all {
-			all[i].prefix = run.Job + "/"
-		}
+	for i := 0; f.depth > 0 && i < len(all); i++ {
+		all[i].prefix = run.Job + "/"
 	}
 	return all
 }
@@ -41,10 +36,32 @@ func calledRun(task *api.Task, shard *api.Shard) string {
 	return ""
 }
 
-// printCall prints the output of a called run until that run ends.
-func (f *follower) printCall(ctx context.Context, id string) error {
-	run, err := f.followFurther(ctx, id)
-	if err == nil && run.State != model.RunSucceeded {
+// printCall prints the output of the run that an attempt has called. If the query follows, it waits for the end of that run.
+func (f *follower) printCall(ctx context.Context, a attempt, q api.LogQuery) (err error) {
+	if f.depth > model.MaxCallDepth {
+		return fmt.Errorf("the calls that lead to run %s are nested more than %d deep, which no cluster allows", render.Clean(a.calledRun), model.MaxCallDepth)
+	}
+	if !f.quiet && !f.ofHost {
+		name := a.prefix + a.ref.Task
+		if a.label != "" || a.ref.Shard > 0 {
+			name += ", shard " + shardTitle(a.ref.Shard, a.label) + ","
+		}
+		fmt.Fprintf(f.notes, "Task %s has called run %s.\n", render.Clean(name), render.Clean(a.calledRun))
+	}
+	called := *f // it shares what has been shown, because a retry may resume the same run
+	called.query, called.want, called.task, called.oneShard, called.depth = q, nil, "", false, f.depth+1
+	var run api.Run
+	if q.Follow {
+		run, err = called.followFurther(ctx, a.calledRun)
+	} else if run, _, err = f.client.Run(ctx, a.calledRun, api.Read{}); err == nil {
+		err = f.printCalled(ctx, &called, &run)
+	}
+	f.incomplete = called.incomplete
+	switch code := api.ErrorCode(err); {
+	case code == api.CodeNotFound || code == api.CodeForbidden:
+		f.incomplete = true
+		_, err = fmt.Fprintf(f.notes, "The output of the called run %s is unavailable: %s\n", render.Clean(a.calledRun), whyIncomplete(err))
+	case err == nil && run.State.Ended() && run.State != model.RunSucceeded:
 		_, err = fmt.Fprintln(f.notes, endSentence(&run.Run))
 	}
 	return err

@@ -14,6 +14,16 @@ import (
 
 // This file explains the pauses and restarts in the output of a followed run.
 
+// noteProgress explains the retries and waits of a followed run.
+func (f *follower) noteProgress(run *api.Run) {
+	f.announceRetries(run)
+	if f.standalone {
+		f.notePolls(run)
+	} else {
+		f.noteWaits(run)
+	}
+}
+
 // announceRetries notes when the next attempt starts where one has failed and its output has been shown.
 func (f *follower) announceRetries(run *api.Run) {
 	for _, shard := range shardsOf(run) {
@@ -26,12 +36,12 @@ func (f *follower) announceRetries(run *api.Run) {
 		ref.Attempt = failed.Number
 		if f.shown[ref] && !f.announced[ref] {
 			f.announced[ref] = true
-			fmt.Fprintf(f.notes, "%s has failed: %s; the next attempt starts %s.\n", attempt{ref: ref}.title(), render.Clean(failed.WhyEnded()), render.When(next, f.now()))
+			fmt.Fprintf(f.notes, "%s has failed: %s; the next attempt starts %s.\n", attempt{ref: ref, label: shard.Label}.title(), render.Clean(failed.WhyEnded()), render.When(next, f.now()))
 		}
 	}
 }
 
-// noteWaits prints, once for each attempt, why a task waits or which run has its output. Such a task writes nothing.
+// noteWaits prints, once for each attempt, why a task waits. Such a task writes nothing.
 func (f *follower) noteWaits(run *api.Run) {
 	for i := range run.Tasks {
 		task := &run.Tasks[i]
@@ -43,9 +53,7 @@ func (f *follower) noteWaits(run *api.Run) {
 
 func (f *follower) noteWait(task *api.Task, shard *api.Shard) {
 	note := ""
-	switch child := calledRun(task, shard); {
-	case child != "":
-		note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, strings.TrimPrefix(shard.Name(), "task "), child)
+	switch {
 	case shard.Wait.Is(model.WaitApproval):
 		f.noteQuestion(shard)
 		note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, shard.RunID)

@@ -93,17 +93,16 @@ func TestFewerDependenciesAreNoNewReason(t *testing.T) {
 	}
 }
 
-func TestFollowerDoesNotNameTheRunOfAnEarlierCall(t *testing.T) {
+func TestFollowerDoesNotPrintTheRunOfAnEarlierCall(t *testing.T) {
 	run := stateOf(model.RunRunning, true)
 	task, wait := &run.Tasks[0], &model.Wait{Kind: model.WaitChild}
 	task.State, task.WaitDriver, task.Child, task.Items[0].Wait = model.TaskRunning, model.DriverJob, "earlier", wait
-	var notes strings.Builder
-	f := &follower{notes: &notes, announced: map[model.AttemptRef]bool{}}
-	f.noteWaits(&run)
+	if got := new(follower).attemptsOf(&run); len(got) != 0 {
+		t.Errorf("before the call: got %+v", got)
+	}
 	task.Child, wait.RunID = "new", "new"
-	f.noteWaits(&run)
-	if want := `Task main has called run new; "rota logs new" prints its output.` + "\n"; notes.String() != want {
-		t.Errorf("got %q, want %q", notes.String(), want)
+	if got := new(follower).attemptsOf(&run); len(got) != 1 || got[0].calledRun != "new" {
+		t.Errorf("after the call: got %+v", got)
 	}
 }
 

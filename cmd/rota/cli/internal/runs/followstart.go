@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -14,6 +15,27 @@ type followStart struct {
 	began time.Time
 	// printed is true once any attempt has had its turn, and waited once a running attempt has.
 	printed, waited bool
+	// before holds the attempts that had started when the command began.
+	before map[model.AttemptRef]bool
+}
+
+// see records the attempts of the first state of the run, and ignores later calls.
+func (s *followStart) see(attempts []attempt) {
+	if s.before != nil {
+		return
+	}
+	s.before = map[model.AttemptRef]bool{}
+	for i := range attempts {
+		s.before[attempts[i].ref] = true
+	}
+}
+
+// queryForHost is like queryFor for attempts that are printed at the same time, and so do not wait for each other.
+func (s *followStart) queryForHost(a attempt, now time.Time) api.LogQuery {
+	alone := *s
+	alone.printed, alone.waited = true, false
+	s.printed, s.waited = true, s.waited || !a.ended
+	return alone.queryFor(a, s.before[a.ref], now)
 }
 
 // followMargin allows for the time that a request takes, and for the clock of the attempt's node.

@@ -66,6 +66,10 @@ prints the newest attempt, unless --attempt selects another; -f follows all atte
 back from the moment when the attempt's node responds. With -f, they do not apply to a running
 attempt that has to wait for its turn: it shows everything that it has printed while waiting.
 
+The output of a called run stands in place of the task that called it. The lines of a per_node
+task begin with the name of their host, unless --shard selects one host. With -f, up to 16 hosts
+are printed as they write, and the others at the latest when they end.
+
 For a task that waits for approval or for another run, the question or that run is printed to
 standard error, after the output so far.
 
@@ -136,11 +140,13 @@ func printLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOptions
 	f := &follower{
 		client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(),
 		query: o.query(), want: o.wants, task: o.task, raw: o.raw, now: a.Now,
+		oneShard: o.shard != "" && o.shard != anyShard, printCalled: printCalledRun,
 	}
+	f.reset()
 	var run api.Run
 	printRun := o.print
 	if o.failed {
-		printRun = o.printFailed
+		printRun, f.printCalled = o.printFailed, o.printFailedCall
 		run, err = findFailedRun(ctx, a, client, f.notes, name)
 	} else {
 		run, err = findRun(ctx, a, client, f.notes, name, true)
@@ -212,41 +218,32 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 		}
 		return err
 	}
-	f.reset()
 	defer f.noteWaits(run)
-	attempts := o.choose(startedAttempts(run))
-	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.wantsNote(&t) }) {
+	attempts := o.choose(f.attemptsOf(run))
+	if len(attempts) == 0 && o.task == "" && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return hasNote(&t) }) {
 		return nil
 	}
 	if len(attempts) == 0 {
 		return o.noOutput(run)
 	}
-	for _, a := range attempts {
-		if err := f.print(ctx, a, len(attempts) > 1, f.query); err != nil {
-			return err
-		}
-	}
-	return nil
+	return f.printAll(ctx, run, attempts, len(attempts) > 1)
 }
 
-// checkHasOutput refuses a named task that runs on no node, and says where to look instead.
+// printCalledRun prints the newest attempts of a called run. The options that select attempts apply only to its caller.
+func printCalledRun(ctx context.Context, f *follower, run *api.Run) error {
+	defer f.noteWaits(run)
+	attempts := new(logOptions).choose(f.attemptsOf(run))
+	return f.printAll(ctx, run, attempts, len(attempts) > 1)
+}
+
+// checkHasOutput refuses a named task that runs on no node and calls no job, and says where to look instead.
 func checkHasOutput(run *api.Run, name string) error {
 	for i := range run.Tasks {
-		switch t := &run.Tasks[i]; {
-		case t.Name != name || t.WaitDriver == "", t.Child == "" && firstChild(t) != "": // a note names the run of each shard
-		case t.Child != "":
-			return fmt.Errorf(`task %s calls another job, and has no output of its own; "rota logs %s" prints the output of that run`, name, t.Child)
-		default:
+		if t := &run.Tasks[i]; t.Name == name && t.WaitDriver != "" && t.WaitDriver != model.DriverJob {
 			return fmt.Errorf(`task %s has the driver %s, which writes no output; "rota status %s" shows its state`, name, t.WaitDriver, run.ID)
 		}
 	}
 	return nil
-}
-
-// wantsNote reports whether the options select a note of a task.
-func (o *logOptions) wantsNote(t *api.Task) bool {
-	selected := func(s api.Shard) bool { return s.Child != "" && o.wants(attempt{ref: s.Ref(), label: s.Label}) }
-	return o.task == "" && hasNote(t) || slices.ContainsFunc(t.Items, selected)
 }
 
 // firstChild returns the ID of the first run that a task has called, or "".
@@ -257,9 +254,9 @@ func firstChild(t *api.Task) string {
 	return t.Child
 }
 
-// hasNote reports whether a task has a note in place of output: its question, or the run that it calls or waits for.
+// hasNote reports whether a task has a note in place of output: its question, or the run that it waits for.
 func hasNote(t *api.Task) bool {
-	return firstChild(t) != "" || waitsForApproval(t) || len(t.Items) > 0 && t.Items[0].Wait.Is(model.WaitRun)
+	return waitsForApproval(t) || len(t.Items) > 0 && t.Items[0].Wait.Is(model.WaitRun)
 }
 
 // noOutput returns the error for a run in which no selected attempt has output.

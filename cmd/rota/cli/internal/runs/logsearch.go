@@ -2,6 +2,7 @@ package runs
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -155,7 +156,7 @@ func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue 
 		if err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return firstChild(&t) != "" }); i >= 0 && s.task == "" {
+		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return firstChild(&t) != "" && cmp.Or(s.task, t.Name) == t.Name }); i >= 0 {
 			s.called = firstChild(&run.Tasks[i])
 		}
 		attempts := slices.DeleteFunc(startedAttempts(&run), func(a attempt) bool { return !s.wants(a) || a.unstarted != "" })

@@ -61,7 +61,7 @@ func (o *logOptions) printFailed(ctx context.Context, f *follower, run *api.Run)
 		return err
 	}
 	fmt.Fprint(f.notes, numericName(run, o.task, o.shard))
-	failures := o.failures(run)
+	failures := o.failures(f, run)
 	if len(failures) == 0 {
 		state := string(run.State)
 		if cause := cmp.Or(run.Failure.String(), run.Reason); cause != "" {
@@ -69,6 +69,22 @@ func (o *logOptions) printFailed(ctx context.Context, f *follower, run *api.Run)
 		}
 		return fmt.Errorf(`no matching task or shard has failed in run %s (%s); "rota logs %[1]s" prints all of its output`, run.ID, state)
 	}
+	if err := o.printFailures(ctx, f, failures); err != nil {
+		return err
+	}
+	if !run.State.Ended() {
+		fmt.Fprintln(f.notes, "The run has not ended, so more may fail.")
+	}
+	return nil
+}
+
+// printFailedCall prints the failures of a called run. The options that select failures apply only to its caller.
+func (o *logOptions) printFailedCall(ctx context.Context, f *follower, run *api.Run) error {
+	return o.printFailures(ctx, f, new(logOptions).failures(f, run))
+}
+
+// printFailures prints up to --limit failures.
+func (o *logOptions) printFailures(ctx context.Context, f *follower, failures []failure) error {
 	shown := failures[:min(len(failures), cmp.Or(o.limit, len(failures)))]
 	for _, one := range shown {
 		if one.note != "" {
@@ -80,20 +96,17 @@ func (o *logOptions) printFailed(ctx context.Context, f *follower, run *api.Run)
 	if len(shown) < len(failures) {
 		fmt.Fprintf(f.notes, "Showing the first %d of %d failures; use a higher --limit, or select some with TASK or --shard.\n", len(shown), len(failures))
 	}
-	if !run.State.Ended() {
-		fmt.Fprintln(f.notes, "The run has not ended, so more may fail.")
-	}
 	return nil
 }
 
 // failures returns the failures that the options select, in the order of the run's tasks.
-func (o *logOptions) failures(run *api.Run) (all []failure) {
+func (o *logOptions) failures(f *follower, run *api.Run) (all []failure) {
 	type shardKey struct {
 		task  string
 		index int
 	}
 	attempts := map[shardKey]attempt{}
-	for _, a := range o.choose(startedAttempts(run)) {
+	for _, a := range o.choose(f.attemptsOf(run)) {
 		attempts[shardKey{a.ref.Task, a.ref.Shard}] = a
 	}
 	for i := range run.Tasks {
@@ -101,7 +114,7 @@ func (o *logOptions) failures(run *api.Run) (all []failure) {
 		failed := slices.DeleteFunc(slices.Clone(task.Items), func(s api.Shard) bool { return s.State != model.ShardFailed })
 		for j := range failed {
 			shard := &failed[j]
-			if a, ok := attempts[shardKey{task.Name, shard.Index}]; ok && shard.Child == "" {
+			if a, ok := attempts[shardKey{task.Name, shard.Index}]; ok {
 				all = append(all, failure{attempt: a})
 			} else if o.wants(attempt{ref: shard.Ref(), label: shard.Label}) {
 				all = append(all, failure{note: withoutOutput(task, shard)})
@@ -124,9 +137,6 @@ func withoutOutput(task *api.Task, shard *api.Shard) string {
 	subject := "Task " + task.Name
 	if task.Shards > 1 {
 		subject += ", shard " + shardTitle(shard.Index, shard.Label) + ","
-	}
-	if child := cmp.Or(shard.Child, task.Child); child != "" {
-		return fmt.Sprintf(`%s failed in the run that it called; see "rota logs %s --failed".`, subject, child)
 	}
 	return fmt.Sprintf("%s failed without output: %s", subject, describe.Sentence(cmp.Or(shard.Reason, task.Reason)))
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -38,6 +39,8 @@ type streamWatch struct {
 	ref             model.AttemptRef
 	query           api.LogQuery
 	noteUnreachable func()
+	// latest may hold a recent state of the run, which saves a request.
+	latest *atomic.Pointer[api.Run]
 	// waitingSince is when the current wait for output began. It is nil while output is being written, so that a
 	// slow consumer such as a pager does not count as silence.
 	waitingSince atomic.Pointer[time.Time]
@@ -111,17 +114,21 @@ func (w *streamWatch) nodeUnreachable(ctx context.Context) bool {
 // attempt was lost, and that its shard has ended or a replacement has started. Until then its node may still return
 // with a result that counts.
 func (w *streamWatch) readAttempt(ctx context.Context) (state *model.Attempt, givenUp bool) {
-	ctx, cancel := context.WithTimeout(ctx, readRunEvery)
-	defer cancel()
-	run, _, err := w.client.Run(ctx, w.ref.RunID, api.Read{})
-	if err != nil {
-		return nil, false
+	run := w.latest.Load()
+	if run == nil || run.ID != w.ref.RunID {
+		ctx, cancel := context.WithTimeout(ctx, readRunEvery)
+		defer cancel()
+		read, _, err := w.client.Run(ctx, w.ref.RunID, api.Read{})
+		if err != nil {
+			return nil, false
+		}
+		run = &read
 	}
-	for _, shard := range shardsOf(&run) {
+	for _, shard := range shardsOf(run) {
 		if ref := shard.Ref(); ref.Task != w.ref.Task || ref.Shard != w.ref.Shard {
 			continue
 		}
-		for _, a := range append(shard.Past, shard.Current) {
+		for _, a := range append(slices.Clip(shard.Past), shard.Current) {
 			if a.Number == w.ref.Attempt {
 				replaced := shard.Current.Number > a.Number && shard.Current.StartedAt != 0
 				return &a, a.Outcome == model.AttemptLost && (replaced || shard.State.Ended() || run.State.Ended())
