@@ -74,7 +74,7 @@ func TestWorkerWithATakenNameIsAProblem(t *testing.T) {
 	health := func(code int, text string) {
 		t.Helper()
 		cluster.Eventually(t, settleWithin, "the health", func() error {
-			if r := c.CLI(c.Nodes[0], "health"); r.Code != code || !strings.Contains(r.Stdout, text) {
+			if r := c.CLI(c.Nodes[0], "health", "--all"); r.Code != code || !strings.Contains(r.Stdout, text) {
 				return errOf(r)
 			}
 			return nil

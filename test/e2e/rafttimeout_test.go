@@ -41,7 +41,7 @@ func TestRaftTimeout(t *testing.T) {
 	prints("2.5s", "settings", "raft-timeout", "2500ms")
 	inForce(true)
 	const described = "heartbeat timeout 2.5s, election timeout 2.5s (set by an operator)"
-	prints(described, "health")
+	prints(described, "health", "--all")
 	prints(described, "doctor", "-o", "json", "--config", writeFile(t, settingsOf(t, c, "n2", c.Nodes[1].IP, c.Nodes[1].Dir, key)))
 	prints("must be between 300ms and 5s", "settings", "raft-timeout", "1m")
 	prints("auto, now", "settings", "raft-timeout", "auto")

@@ -35,7 +35,7 @@ func TestTryUpgrade(t *testing.T) {
 	e.restartWith(e.out, trial) // this node also gets the new supervisor
 	e.reloadWith(e.holder, trial)
 	e.reloadWith(e.last, trial)
-	e.expect(0, "is held by n1, n2, n3", "health", "--skip", "failing,missed,waiting,receivers,pauses")
+	e.expect(0, "is held by n1, n2, n3", "health", "--all", "--skip", "failing,missed,waiting,receivers,pauses")
 	e.expect(0, fmt.Sprintf("HOLDS FORMAT %d", r.format), "nodes")
 	underNewSupervisor := e.startTrial(e.out, notes)
 	e.expect(0, "", "run", "slices", "--wait")

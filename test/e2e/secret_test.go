@@ -201,7 +201,7 @@ func TestSecretsAndTokensOutliveTheirKey(t *testing.T) {
 		if got := showSecret(t, c, file); got != theSecret {
 			t.Fatalf("the job got %q", got)
 		}
-		if r := c.StartCLIWith(c.Nodes[0], []string{token}, "", "nodes").Wait(); strings.Count(r.Stdout, keyID(t, lines)) != len(c.Nodes) {
+		if r := c.StartCLIWith(c.Nodes[0], []string{token}, "", "nodes", "-o", "wide").Wait(); strings.Count(r.Stdout, keyID(t, lines)) != len(c.Nodes) {
 			t.Fatalf("the nodes' keys, asked for with a token: %+v", r)
 		}
 	}

@@ -60,6 +60,6 @@ func TestMakingUpAnIncident(t *testing.T) {
 	p.expect(0, "Finished: .* succeeded", "heal", "--undone", "--since", "1h", "--node", p.n.Name, "--yes", "--wait")
 	p.expect(0, "acme & co.*Nothing was changed", "dismiss", "provision")
 	p.expect(0, "no longer reported", "dismiss", "provision", "--param", "customer=acme & co", "--yes")
-	p.expect(0, "no job is failing", "health")
+	p.expect(0, "no job is failing", "health", "--all")
 	p.expect(0, "dismiss_failures +job provision", "audit")
 }

@@ -112,7 +112,7 @@ rota: Upgrade every server to $min_version, run \"rota upgrade release\" on each
   oldest_worker=$(query "$program" --context none nodes --role worker --health ok | sed -n 's/^ *"format": *\([0-9][0-9]*\).*/\1/p' | sort -n | head -n 1)
   if is_old "$oldest_worker"; then
     refuse "the cluster has workers that are older than version $min_version, and rota $version would refuse them.
-rota: Upgrade them to $min_version first. \"rota nodes --role worker\" shows their versions."
+rota: Upgrade them to $min_version first. \"rota nodes --role worker -o wide\" shows their versions."
   fi
 fi
 

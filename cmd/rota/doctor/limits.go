@@ -28,7 +28,7 @@ func checkLimits(_ context.Context, m *machine) []Finding {
 		if !strings.Contains(self.Limits, "Delegate") {
 			cure = "journalctl -u rota | grep limits shows the reason"
 		}
-		return []Finding{warn(cure, "tasks with limits of %s cannot start here; rota nodes says %q", strings.Join(missing, ", "), self.Limits)}
+		return []Finding{warn(cure, "tasks with limits of %s cannot start here; rota nodes -o wide says %q", strings.Join(missing, ", "), self.Limits)}
 	}
 	there, systemd, err := m.controllers()
 	if err != nil {

@@ -164,5 +164,13 @@ func (e noTokenError) Unwrap() error { return e.error }
 // Context returns the context in use and its name, which is empty if there is none. It is valid after [App.UseContext].
 func (a *App) Context() (string, contexts.Context) { return a.used.name, a.used.Context }
 
+// ClusterName names the cluster of a client for people: by its context, if one is in use, and by its address.
+func (a *App) ClusterName(client *api.Client) string {
+	if a.used.name == "" {
+		return client.Addr()
+	}
+	return a.used.name + " (" + client.Addr() + ")"
+}
+
 // OnWorker reports whether the user named no cluster and this machine is a worker. It is valid after [App.UseContext].
 func (a *App) OnWorker() bool { return a.used.onWorker }

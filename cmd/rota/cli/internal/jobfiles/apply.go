@@ -138,6 +138,9 @@ func storedDefaults(ctx context.Context, client *api.Client) (map[string]*model.
 
 func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, flags *applyFlags) error {
 	ctx := cmd.Context()
+	if !a.JSON() {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Cluster:", render.Clean(a.ClusterName(client)))
+	}
 	unwanted, err := findSurplus(ctx, a, client, file, &flags.prune)
 	if err == nil {
 		err = checkMayDelete(ctx, client, unwanted.others)

@@ -27,6 +27,8 @@ type plan struct {
 	DeletedDeclarations []declaration `json:"deleted_declarations,omitempty"`
 	// Omitted is the number of unchanged objects that --changes-only has left out.
 	Omitted int `json:"omitted,omitempty"`
+	// cluster names the cluster that the files were compared with.
+	cluster string
 }
 
 const planHelp = `Show what "rota apply" would do with these files: the objects that it would create, change or, with
@@ -123,7 +125,7 @@ func makePlan(ctx context.Context, a *app.App, client *api.Client, file *jobfile
 	for _, key := range unwanted.jobs {
 		made.Jobs = append(made.Jobs, api.PlannedJob{Job: key, Action: api.PlanDelete})
 	}
-	return &plan{Plan: made, DeletedDeclarations: unwanted.others}, err
+	return &plan{Plan: made, DeletedDeclarations: unwanted.others, cluster: a.ClusterName(client)}, err
 }
 
 // changedSpecs returns the current specs of the jobs that a dry run would update.

@@ -127,6 +127,7 @@ func (p *plan) summary(entries []planEntry) string {
 
 // writeText prints the plan for a terminal.
 func (p *plan) writeText(w *app.Output, entries []planEntry) {
+	w.WriteString("Cluster: " + render.Clean(p.cluster) + "\n")
 	for _, e := range entries {
 		w.WriteString(render.Paint(signs[e.action].sign+" "+render.Clean(e.title), signs[e.action].style, w.Screen.Color) + "\n")
 		describe.WriteDiff(&w.Builder, w.Screen, e.details)
@@ -141,7 +142,7 @@ const maxMarkdown = 60_000
 // block, so it cannot become markup, a link or a mention. Each line of the block begins with a character of our own,
 // and a fence can be indented by at most three spaces, so no text can close the block.
 func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
-	var lines []string
+	lines := []string{"# cluster: " + render.Clean(p.cluster)}
 	for _, warning := range p.Warnings {
 		lines = append(lines, "# warning: "+render.Clean(warning))
 	}
@@ -165,10 +166,7 @@ func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
 		block.WriteString(line + "\n")
 		lines = lines[1:]
 	}
-	text := "### rota plan\n\n" + p.summary(entries) + "\n"
-	if block.Len() > 0 {
-		text += "\n```diff\n" + block.String() + "```\n"
-	}
+	text := "### rota plan\n\n" + p.summary(entries) + "\n\n```diff\n" + block.String() + "```\n"
 	if len(lines) > 0 {
 		text += fmt.Sprintf("\n**%d more lines are not shown.** Run `rota plan` without `--markdown` to see all changes.\n", len(lines))
 	}

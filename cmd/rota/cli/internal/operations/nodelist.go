@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -118,7 +117,7 @@ func troubledTable(workers []api.Node, now time.Time) *render.Table {
 	for i := range workers {
 		n := &workers[i]
 		t.Add(render.Text(n.Name), render.Cell{Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(lastContact(n, now)),
-			diskCell(n.Measured), clockCell(n.Measured), render.Text(strconv.Itoa(n.Running)), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")))
+			diskCell(n.Measured), clockCell(n.Measured), render.Text(strconv.Itoa(n.Running)), render.Text(placeOf(n)))
 	}
 	return t
 }

@@ -23,11 +23,14 @@ func nodesCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "nodes [NODE]",
 		Short: "List nodes with their health and load, or show one node",
-		Long: `List the nodes with their role, their status and who set it, and their running jobs. CONTACT is
-the age of the last heartbeat, and LOAD is the weight that running work has reserved. CPU,
-MEMORY and DISK are measured on the machine; DISK refers to the data directory. KEY identifies
-the key that the node uses, and LIMITS lists the task limits that it can enforce. CLOCK shows an
-offset of 100 ms or more from cluster time. -o wide adds the labels and the ID.
+		Long: `List the nodes with their status, role and load. CONTACT is the age of the last heartbeat, and
+LOAD is the weight that running work has reserved. CPU, MEMORY and DISK are measured on the
+machine; DISK refers to the data directory.
+
+-o wide adds the labels, the address, the ID, the running jobs, and in LIMITS the task limits that
+the node can enforce. It also has columns that otherwise appear only if they matter: SET BY if a
+node is out of service, GOSSIP if a server is not alive, CLOCK if a clock is 100 ms or more from
+cluster time, and PLACE, VERSION and KEY if the nodes differ in them.
 
 If there are more than 20 workers, the table has only the servers. It is followed by the totals
 of the workers in each region, and by the workers that need attention. --all, any filter and -o
@@ -73,31 +76,46 @@ func nodeListCommand(a *app.App) *cobra.Command {
 }
 
 func nodesTable(nodes []api.Node, now time.Time) *render.Table {
+	none := func(matters func(*api.Node) bool) bool {
+		return !slices.ContainsFunc(nodes, func(n api.Node) bool { return matters(&n) })
+	}
+	same := func(text func(*api.Node) string) bool {
+		return none(func(n *api.Node) bool { return text(n) != text(&nodes[0]) })
+	}
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NODE", Name: true}, {Title: "STATUS"}, {Title: "SET BY", Flexible: true, Optional: 10}, {Title: "ROLE"}, {Title: "GOSSIP"},
-		{Title: "CONTACT", Right: true, Optional: 13}, {Title: "LOAD", Right: true},
-		{Title: "CPU", Right: true, Optional: 9}, {Title: "MEMORY", Right: true, Optional: 8}, {Title: "DISK", Right: true}, {Title: "CLOCK", Right: true, Optional: 11},
-		{Title: "RUNNING", Right: true, Optional: 12}, {Title: "ARMED", Right: true, Optional: 5}, {Title: "JOBS", Flexible: true, Optional: 6}, {Title: "PLACE", Flexible: true, Optional: 7},
-		{Title: "LIMITS", Flexible: true, Optional: 2},
-		{Title: "HTTP", Optional: 3}, {Title: "VERSION", Flexible: true, Optional: 4}, {Title: "LABELS", Wide: true}, {Title: "ID", Wide: true},
+		{Title: "NODE", Name: true}, {Title: "STATUS"},
+		{Title: "SET BY", Flexible: true, Optional: 10, Wide: none(func(n *api.Node) bool { return n.SetStatus != model.NodeReady && setBy(n, now) != "" })},
+		{Title: "ROLE"}, {Title: "GOSSIP", Wide: none(gossipMatters)}, {Title: "CONTACT", Right: true, Optional: 13}, {Title: "LOAD", Right: true},
+		{Title: "CPU", Right: true, Optional: 9}, {Title: "MEMORY", Right: true, Optional: 8}, {Title: "DISK", Right: true},
+		{Title: "CLOCK", Right: true, Optional: 11, Wide: none(func(n *api.Node) bool { return clockCell(n.Measured).Text != "" })},
+		{Title: "RUNNING", Right: true, Optional: 12}, {Title: "ARMED", Right: true, Wide: true}, {Title: "JOBS", Wide: true},
+		{Title: "PLACE", Flexible: true, Optional: 7, Wide: same(placeOf)}, {Title: "LIMITS", Wide: true}, {Title: "HTTP", Wide: true},
+		{Title: "VERSION", Flexible: true, Optional: 4, Wide: same(func(n *api.Node) string { return n.Version })}, {Title: "LABELS", Wide: true}, {Title: "ID", Wide: true},
 	}}
-	keyed := slices.ContainsFunc(nodes, func(n api.Node) bool { return n.Key != "" })
-	if keyed {
-		t.Columns = append(t.Columns, render.Column{Title: "KEY", Optional: 1})
+	keyed := slices.IndexFunc(nodes, func(n api.Node) bool { return n.Key != "" })
+	if keyed >= 0 {
+		t.Columns = append(t.Columns, render.Column{Title: "KEY", Optional: 1, Wide: none(func(n *api.Node) bool { return n.Key != "" && n.Key != nodes[keyed].Key })})
 	}
 	for i := range nodes {
 		n := &nodes[i]
 		row := []render.Cell{render.Text(n.Name), {Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(setBy(n, now)),
 			render.Text(describe.NodeRole(n)), gossipCell(n), render.Text(lastContact(n, now)), render.Text(describe.NodeLoad(n)),
 			render.Text(describe.CPU(n.Measured)), render.Text(describe.Memory(n.Measured)), diskCell(n.Measured), clockCell(n.Measured), render.Text(fmt.Sprint(n.Running)), render.Text(fmt.Sprint(n.Armed)),
-			render.Text(strings.Join(n.Jobs, ",")), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version),
+			render.Text(strings.Join(n.Jobs, ",")), render.Text(placeOf(n)), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version),
 			render.Text(describe.Pairs(n.Labels)), render.Text(n.ID)}
-		if keyed {
+		if keyed >= 0 {
 			row = append(row, render.Text(cmp.Or(n.Key, "-")))
 		}
 		t.Add(row...)
 	}
 	return t
+}
+
+func placeOf(n *api.Node) string { return strings.Trim(n.Region+"/"+n.Zone, "/") }
+
+// gossipMatters reports whether gossip says more of a node than that it is alive.
+func gossipMatters(n *api.Node) bool {
+	return len(n.Namesakes) > 0 || !n.Worker && n.Gossip != "" && n.Gossip != string(model.GossipAlive)
 }
 
 // gossipCell is what gossip says of a node, and who else has its name.

@@ -56,7 +56,7 @@ summary. A pending shard that waits for a poll, another run or an approval is sh
 			if err != nil {
 				return err
 			}
-			status := runStatus{run: &run, now: a.Now()}
+			status := runStatus{run: &run, now: a.Now(), screen: render.Screen{Wide: a.Wide()}}
 			all := api.List[*api.Shard]{Items: filter.choose(&run, a.Now())}
 			if limit > 0 && len(all.Items) > limit {
 				all.Items, all.NextPageToken = all.Items[:limit], "more"

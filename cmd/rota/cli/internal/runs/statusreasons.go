@@ -62,7 +62,8 @@ func (s *runStatus) reasonOfState(shard *api.Shard) string {
 		return ""
 	case shard.State == model.ShardCancelled && s.run.Reason != "":
 		return "the run was stopped: " + s.run.Reason
-	default:
+	case s.screen.Wide:
 		return shard.Current.Placed // why it is, or was, where it is
 	}
+	return ""
 }

@@ -35,8 +35,8 @@ would lack, such as a secret or a matching node, and about certificates and toke
 A node is also reported if every job fails on it, or if it stays out of service.
 Jobs in all namespaces are checked unless you set --namespace.
 
-The first line is the overall status and its cause, in the format of a Nagios plugin. Checks
-that found problems come next, followed by the others. The exit code is 0 (ok), 1 (degraded)
+The first line is the overall status and its cause, in the format of a Nagios plugin. The checks
+that are not ok come next; --all or -o wide adds the others. The exit code is 0 (ok), 1 (degraded)
 or 2 (down: there is no leader, or no agent responds). Warnings do not change it.`
 
 func healthCommand(a *app.App) *cobra.Command {
@@ -50,6 +50,7 @@ func healthCommand(a *app.App) *cobra.Command {
 	cmd.Flags().Var((*input.DurationFlag)(&q.Overdue), "overdue", "how long a run may wait before it is reported")
 	cmd.Flags().Var((*input.DurationFlag)(&timeout), "timeout", "how long to wait for an agent")
 	cmd.Flags().IntVar(&q.Limit, "limit", 0, "how many problems to list for each check, up to 1000 (default 5)")
+	all := cmd.Flags().Bool("all", false, "also list the checks that are ok")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		for _, name := range q.Skip {
 			if !slices.Contains(api.OptionalChecks(), name) {
@@ -71,7 +72,7 @@ func healthCommand(a *app.App) *cobra.Command {
 			h.Summary = app.ErrOnWorker.Error()
 		}
 		if err == nil {
-			err = a.Show(cmd, h, func(w *app.Output) { writeHealth(w, &h) })
+			err = a.Show(cmd, h, func(w *app.Output) { writeHealth(w, &h, *all || a.Wide()) })
 		}
 		if err == nil && h.Status != api.HealthOK {
 			return unhealthyError(h.Status)
@@ -116,9 +117,10 @@ var healthStyles = map[string]render.Style{
 	api.HealthOK: render.Good, api.HealthInfo: render.Busy, model.SeverityWarning: render.Warn, api.HealthDegraded: render.Warn, api.HealthDown: render.Bad,
 }
 
-// writeHealth writes the verdict, a line for each check, and then more of each problem. It cuts no line: the
-// cause is at the end.
-func writeHealth(w *app.Output, h *api.ClusterHealth) {
+// writeHealth writes the verdict, a line for each check, and then the details of each problem. Unless all is set, it only
+// counts the checks that are ok. It cuts no line, because the cause is at the end.
+func writeHealth(w *app.Output, h *api.ClusterHealth, all bool) {
+	hidden := 0
 	var checks, details strings.Builder
 	paint := func(text, status string) string {
 		return render.Paint(render.Clean(text), healthStyles[status], w.Screen.Color)
@@ -126,6 +128,10 @@ func writeHealth(w *app.Output, h *api.ClusterHealth) {
 	fmt.Fprintf(&checks, "%s: %s\n", paint(strings.ToUpper(h.Status), h.Status), render.Clean(h.Summary))
 	for _, f := range h.Findings {
 		severity := f.Severity()
+		if severity == api.HealthOK && !all {
+			hidden++
+			continue
+		}
 		fmt.Fprintf(&checks, "%s  %-9s  %s\n", paint(render.Pad(severity, len(api.HealthDegraded)), severity), render.Clean(f.Check), render.Clean(f.Text))
 		if f.Advice == "" {
 			continue
@@ -134,6 +140,9 @@ func writeHealth(w *app.Output, h *api.ClusterHealth) {
 		if len(f.Problems)+f.Omitted > 1 {
 			writeProblems(&details, &f)
 		}
+	}
+	if hidden > 0 {
+		fmt.Fprintf(&checks, "Checks that are ok: %d of %d. Use --all to list them.\n", hidden, len(h.Findings))
 	}
 	// To Nagios, performance data begins behind a bar.
 	w.WriteString(strings.ReplaceAll(checks.String()+details.String(), "|", "¦"))

@@ -15,9 +15,22 @@ func TestHealthKeepsTextAsText(t *testing.T) {
 		{Text: text, Advice: text, Count: 9, Problems: []api.Problem{{Text: text}, {Text: text}}},
 	}}
 	var out app.Output
-	writeHealth(&out, &h)
+	writeHealth(&out, &h, true)
 	first, rest, _ := strings.Cut(out.String(), "\n")
 	if strings.ContainsAny(out.String(), "|\x1b") || !strings.HasSuffix(first, "end") || !strings.HasSuffix(rest, "and 7 more\n") {
 		t.Errorf("%q", out.String())
+	}
+}
+
+func TestHealthListsChecksThatAreOKOnlyOnRequest(t *testing.T) {
+	h := api.ClusterHealth{Status: api.HealthDegraded, Findings: []api.Finding{
+		{Check: "disks", Status: api.HealthDegraded}, {Check: "leader", Status: api.HealthOK},
+	}}
+	for _, all := range []bool{false, true} {
+		var out app.Output
+		writeHealth(&out, &h, all)
+		if text := out.String(); !strings.Contains(text, "disks") || strings.Contains(text, "leader") != all || strings.Contains(text, "1 of 2") == all {
+			t.Errorf("all = %v: got %q", all, text)
+		}
 	}
 }
