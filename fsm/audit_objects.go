@@ -17,6 +17,8 @@ type auditedObject struct {
 	namespace string
 	// name begins with the kind of the object, as in "job default/backup".
 	name string
+	// command is the command that applies an object of this kind by itself. It is empty for other changes than an apply.
+	command string
 }
 
 // changedObjects returns the objects that a command for many objects has changed, and a text that follows their names.
@@ -37,36 +39,36 @@ func changedObjects(command, answer any) (objects []auditedObject, action string
 	addsTimes := slices.ContainsFunc(queued, func(times int) bool { return times > 0 })
 	for i, times := range queued {
 		if times > 0 || !addsTimes {
-			objects = append(objects, auditedJob(cmd.Jobs[i].Job))
+			objects = append(objects, auditedJob(cmd.Jobs[i].Job, ""))
 		}
 	}
 	return objects, ": " + cmd.Trigger, true
 }
 
-func auditedJob(key model.JobKey) auditedObject {
-	return auditedObject{key.Namespace, "job " + key.String()}
+func auditedJob(key model.JobKey, command string) auditedObject {
+	return auditedObject{key.Namespace, "job " + key.String(), command}
 }
 
 // appliedObjects returns the objects that an apply has created or changed.
 func appliedObjects(result model.ApplyResult) (objects []auditedObject) {
 	for _, r := range result.Declared {
 		if r.Changed {
-			objects = append(objects, auditedObject{r.Namespace, r.String()})
+			objects = append(objects, auditedObject{r.Namespace, r.String(), "apply_declared"})
 		}
 	}
 	for _, r := range result.Receivers {
 		if r.Changed {
-			objects = append(objects, auditedObject{r.Namespace, "receiver " + model.JobKey{Namespace: r.Namespace, Name: r.Name}.String()})
+			objects = append(objects, auditedObject{r.Namespace, "receiver " + model.JobKey{Namespace: r.Namespace, Name: r.Name}.String(), "apply_receivers"})
 		}
 	}
 	for _, r := range result.Pools {
 		if r.Changed {
-			objects = append(objects, auditedObject{"", "pool " + r.Name})
+			objects = append(objects, auditedObject{"", "pool " + r.Name, "apply_file"})
 		}
 	}
 	for _, r := range result.Jobs {
 		if r.Changed {
-			objects = append(objects, auditedJob(r.Job))
+			objects = append(objects, auditedJob(r.Job, "put_jobs"))
 		}
 	}
 	return objects
@@ -75,21 +77,26 @@ func appliedObjects(result model.ApplyResult) (objects []auditedObject) {
 // recordObjects adds as many rows as it takes to name every object in full. Each row is about one namespace, so that
 // an isolated caller can read all changes to its own objects.
 func (c *change) recordObjects(command string, objects []auditedObject, action string) {
+	for i := range objects {
+		if objects[i].command == "" || !c.supports(model.FeatureAuditedKinds) {
+			objects[i].command = command
+		}
+	}
 	slices.SortStableFunc(objects, func(a, b auditedObject) int { return strings.Compare(a.namespace, b.namespace) })
 	for len(objects) > 0 {
 		subject, named := joinObjects(objects, maxWholeSubject-len(action))
-		c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: command, Subject: subject + action, Namespaces: objects[0].namespace})
+		c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: objects[0].command, Subject: subject + action, Namespaces: objects[0].namespace})
 		objects = objects[named:]
 	}
 }
 
-// joinObjects names the first object, and the following ones of its namespace that fit into maxBytes. It returns the
+// joinObjects names the first object, and the following ones of its namespace and command that fit into maxBytes. It returns the
 // number of objects that it has named.
 func joinObjects(objects []auditedObject, maxBytes int) (subject string, named int) {
 	subject, named = objects[0].name, 1
 	for _, next := range objects[1:min(len(objects), auditNames)] {
 		longer := subject + ", " + next.name
-		if next.namespace != objects[0].namespace || len(longer) > maxBytes {
+		if next.namespace != objects[0].namespace || next.command != objects[0].command || len(longer) > maxBytes {
 			break
 		}
 		subject, named = longer, named+1

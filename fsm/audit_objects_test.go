@@ -42,7 +42,7 @@ func TestAnApplyAuditsExactlyTheObjectsThatItChanges(t *testing.T) {
 		}
 	}
 	check("the first apply", "[] pool db", "[default] job a, job c, job d, job e, job f", "[default] job payroll",
-		"[other] defaults of namespace other, job other/b")
+		"[other] defaults of namespace other", "[other] job other/b")
 	check("an apply that changes nothing")
 	file.Jobs[6].Spec.Description = "changed"
 	check("a change of the last job", "[default] job payroll")

@@ -54,6 +54,16 @@ func TestAuditClassesHaveTheirOwnLimits(t *testing.T) {
 	}
 }
 
+func TestAnAuditRowIsNamedAfterItsObjects(t *testing.T) {
+	l := newLab(t)
+	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}
+	file := model.ApplyFile{PutJobs: model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}}}}
+	l.must(model.OpApplyReceivers, model.ApplyReceivers{Receivers: []model.ReceiverSpec{receiver("ops", model.NotifyWebhook)}, File: file})
+	if diff := cmp.Diff([]string{"2 ann put_jobs: job a", "1 ann apply_receivers: receiver ops"}, auditOf(l.view())); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
 func TestAuditWithinAScope(t *testing.T) {
 	l := newLab(t)
 	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}

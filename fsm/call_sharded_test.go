@@ -62,6 +62,9 @@ func TestCallsForEachNodeStopAndResume(t *testing.T) {
 	l.wantStates("r", "failed: each=failed last=upstream_failed")
 	l.took(l.resumeWith("r", false))
 	l.wantCalls("", "1bn2 2an3 2bn3")
+	if nodes := l.view().Run("r").Nodes; len(nodes) != 3 {
+		t.Errorf("the caller lists the nodes %q, want those of all its calls", nodes)
+	}
 	workspaces := map[string]bool{}
 	for _, child := range l.runsOf("steps") {
 		workspaces[child.Workspace.ID] = true

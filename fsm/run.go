@@ -127,15 +127,19 @@ func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
 	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
 }
 
-// addNode adds a node to the list of nodes on which a run has started attempts, unless the list is full.
+// addNode adds a node to the list of nodes on which a run has started attempts, unless the list is full. It also adds it
+// to the active runs that have called the run.
 func addNode(c *change, run *model.Run, id string) {
-	if !c.supports(model.FeatureRunNodes) || len(run.Nodes) >= model.MaxRunNodes {
+	if !c.supports(model.FeatureRunNodes) {
 		return
 	}
-	if name := c.NodeName(id); !slices.Contains(run.Nodes, name) {
+	if name := c.NodeName(id); len(run.Nodes) < model.MaxRunNodes && !slices.Contains(run.Nodes, name) {
 		r := *run
 		r.Nodes = append(slices.Clip(r.Nodes), name)
 		c.putRun(&r)
+	}
+	if run.Caller != nil && c.supports(model.FeatureCalledNodes) && c.RunActive(run.UpstreamRunID) {
+		addNode(c, c.Run(run.UpstreamRunID), id)
 	}
 }
 

@@ -424,6 +424,10 @@ const (
 	// FeatureWholeLoads advances a last success only when all steps of its load have succeeded, lets a later success cover
 	// an earlier time, and keeps a run for an old time from getting an empty value.
 	FeatureWholeLoads Feature = 11
+	// FeatureCalledNodes lists the nodes of a called run among those of its callers.
+	FeatureCalledNodes Feature = 11
+	// FeatureAuditedKinds names the change in an audit row after the kind of its objects, whatever was applied with them.
+	FeatureAuditedKinds Feature = 11
 	// FeatureUsualStopAfter derives the lower bound of the default stop_after from the job's usual duration.
 	FeatureUsualStopAfter Feature = 11
 	// FeatureCleanupOnDelete runs the tasks with run_if_stopped of a run whose job is deleted.

@@ -152,7 +152,7 @@ type Run struct {
 	Failure *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
 	// CancelledBy identifies who cancelled the run.
 	CancelledBy string `codec:"cb,omitempty" json:"cancelled_by,omitempty"`
-	// Nodes lists the nodes on which attempts of the run have started.
+	// Nodes lists the first 256 nodes on which attempts of the run, or of the runs that it has called, have started.
 	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
 	// LateAt is when receivers are notified if the run has not started. It is unset if no receiver would be notified,
 	// or if they have been notified already.

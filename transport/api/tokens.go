@@ -94,10 +94,12 @@ type AuditFilter struct {
 	Principal string
 	// Subject matches a part of the changed object's description, such as a job's name.
 	Subject string
+	// Namespace selects the changes that have affected one namespace.
+	Namespace string
 }
 
 // Audit lists the entries of the audit log, newest first.
 func (c *Client) Audit(ctx context.Context, filter AuditFilter, page Page, opt Read) (List[model.AuditRow], error) {
-	q := queryOf("since", filter.Since, "principal", filter.Principal, "subject", filter.Subject)
+	q := queryOf("since", filter.Since, "principal", filter.Principal, "subject", filter.Subject, "namespace", filter.Namespace)
 	return readList[model.AuditRow](ctx, c, "/v1/audit", q, page, opt)
 }

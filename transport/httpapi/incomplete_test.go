@@ -79,3 +79,13 @@ func TestTheAuditLogFindsAJobOfALargeApply(t *testing.T) {
 		}
 	}
 }
+
+func TestTheAuditLogOfOneNamespace(t *testing.T) {
+	w := healthyWorld(t)
+	put := api.PutJobs{Jobs: []model.JobSpec{spec("a"), spec("a")}}
+	put.Jobs[0].Namespace, put.Jobs[1].Namespace = "web", "web-shop"
+	answer[any](t, w.call("PUT", "/v1/jobs", put), 200)
+	if list := answer[api.List[model.AuditRow]](t, w.call("GET", "/v1/audit?namespace=web", nil), 200); len(list.Items) != 1 || list.Items[0].Subject != "job web/a" {
+		t.Errorf("got %+v", list)
+	}
+}

@@ -100,6 +100,7 @@ var parameters = map[string]parameter{
 	"n":               {0, "The number of times to return, up to 10,000. Defaults to 10."},
 	"namespace":       {"", "The namespace. Defaults to the namespace named default. Operations that select several objects accept * for all namespaces."},
 	"namespace:all":   {"", "The namespace. Defaults to all namespaces, or to the namespace named default if the request has job."},
+	"namespace:audit": {"", "Only the changes that have affected this namespace. Defaults to all changes, including those to the cluster itself."},
 	"namespace:pause": {"", "The namespace of the jobs, or * for all namespaces."},
 	"no_history":      {false, "Do not restore runs, notifications and the outcomes of past fires."},
 	"no_output":       {false, "Omit the output of attempts and tasks, except for their error_line."},

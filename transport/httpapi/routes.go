@@ -73,7 +73,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/cluster-events", auth.Viewers, p.Read(a.events.ListHistory),
 			about{"List the history of the cluster, newest first", listParameters + "since kinds:history node:history namespace:all job", none(), jsonBody[api.List[model.ClusterEvent]]()}},
 		{"GET", "/v1/audit", auth.Viewers, p.Read(a.security.ListAudit),
-			about{"List the audit log, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[model.AuditRow]]()}},
+			about{"List the audit log, newest first", listParameters + "since principal subject namespace:audit", none(), jsonBody[api.List[model.AuditRow]]()}},
 
 		{"GET", "/v1/jobs", auth.Viewers, p.Read(a.jobs.ListJobs),
 			about{"List jobs", listParameters + selectParameters + "state:job sort offset:row brief:job recent lang:job pool:job calendar:job", none(), jsonBody[api.JobList]()}},

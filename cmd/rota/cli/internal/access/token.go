@@ -247,7 +247,8 @@ func auditCommand(a *app.App) *cobra.Command {
 		Short: "Show the audit log of changes, newest first",
 		Long: `List the changes that users and their programs have made, newest first. The cluster keeps the
 last 10,000 of each kind: changes to the cluster, changes to jobs, requests for runs, and
-enrollments of workers. The scheduler's own actions are not listed.
+enrollments of workers. The scheduler's own actions are not listed. With --namespace, the list has
+only the changes that have affected that namespace.
 
 A name that is marked as claimed was supplied by the caller and not verified, because the caller
 used the key file or no credential.`,
@@ -256,6 +257,9 @@ used the key file or no credential.`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return cliflag.CheckLimit(cmd, limit) },
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			if cmd.Flags().Changed("namespace") {
+				filter.Namespace = a.Namespace
+			}
 			fetch := app.PagesOf(cmd.Context(), client.Audit, filter, api.Read{})
 			return app.Listing[model.AuditRow]{Limit: limit, Table: auditTable, Empty: "No changes match.", Records: "changes", Fetch: fetch}.Show(a, cmd)
 		}),

@@ -42,7 +42,7 @@ func ElsewhereOf[F, T any](list func(context.Context, F, api.Page, api.Read) (ap
 	}
 }
 
-// NoteElsewhere tells the reader of an empty list which other namespaces have matches. It makes one request with the
+// NoteElsewhere tells the reader of a list which other namespaces have matches. It makes one request with the
 // user's credential, so it reveals nothing that the user cannot list, and it ignores a failure. It does nothing if an
 // argument has named the one object that the list is about.
 func (a *App) NoteElsewhere(cmd *cobra.Command, find Elsewhere) {
@@ -53,6 +53,9 @@ func (a *App) NoteElsewhere(cmd *cobra.Command, find Elsewhere) {
 	defer cancel()
 	names, more, err := find(ctx)
 	names = slices.DeleteFunc(names, func(name string) bool { return name == "" || name == a.Namespace })
+	if err == nil && len(names) == 0 && more { // the list's own namespace has filled the page
+		fmt.Fprintf(cmd.ErrOrStderr(), "This list covers only %s. Use -A for all namespaces.\n", a.Scope())
+	}
 	if err != nil || len(names) == 0 {
 		return
 	}

@@ -27,6 +27,8 @@ type Listing[T any] struct {
 	Records string
 	// Elsewhere is set for a list that covers a namespace. Empty then names the [App.Scope].
 	Elsewhere Elsewhere
+	// AlwaysElsewhere mentions the matches of other namespaces even if the list is not empty.
+	AlwaysElsewhere bool
 }
 
 // Show fetches the items and prints them.
@@ -46,6 +48,8 @@ func (l Listing[T]) Show(a *App, cmd *cobra.Command) error {
 	}
 	if len(list.Items) == 0 {
 		a.NoteElsewhere(cmd, l.Elsewhere)
+	} else if l.AlwaysElsewhere {
+		defer a.NoteElsewhere(cmd, l.Elsewhere)
 	}
 	defer a.NoteIncomplete(cmd.ErrOrStderr(), l.Records, list.Incomplete)
 	defer noteRest(cmd, list)

@@ -3,6 +3,7 @@ package runs
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,6 +35,8 @@ func runsCommand(a *app.App) *cobra.Command {
 		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use -A
 for all namespaces. -o wide adds who started each run, its nodes and its job's version.
 
+A run's nodes include those of the runs that it has called. After 256 nodes, the list ends with "...".
+
 The list includes the archive of past runs. Only "--limit 0" without a time range omits it.
 
 TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK
@@ -62,10 +65,7 @@ excludes the time between a failure and "rota retry".`,
 		if query.Selection, query.States = selection(args), strings.Fields(state); failed {
 			query.States = append(query.States, string(model.RunFailed))
 		}
-		if asCSV {
-			return exportRuns(a, cmd, limit, app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{}))
-		}
-		return listRuns(a, cmd, client, query, limit)
+		return listRuns(a, cmd, client, query, limit, asCSV)
 	})
 	addRunFilters(a, cmd, &query)
 	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
@@ -75,14 +75,24 @@ excludes the time between a failure and "rota retry".`,
 	return a.NamespacedList(cmd)
 }
 
-func listRuns(a *app.App, cmd *cobra.Command, client *api.Client, query api.RunQuery, limit int) error {
+func listRuns(a *app.App, cmd *cobra.Command, client *api.Client, query api.RunQuery, limit int, asCSV bool) error {
 	everywhere := query
 	everywhere.Namespace = api.AllNamespaces
-	return app.Listing[model.Run]{
+	list := app.Listing[model.Run]{
 		Limit: limit, Table: runsTable, Empty: "No runs match in " + a.Scope() + ".", Records: "runs",
 		Fetch:     app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{}),
 		Elsewhere: app.ElsewhereOf(client.FindRuns, everywhere, func(r *model.Run) string { return r.Namespace }),
-	}.Show(a, cmd)
+		// Someone who looks for failures must not take those of one namespace for all.
+		AlwaysElsewhere: slices.Contains(query.States, string(model.RunFailed)),
+	}
+	if !asCSV {
+		return list.Show(a, cmd)
+	}
+	err := exportRuns(a, cmd, limit, list.Fetch)
+	if err == nil && list.AlwaysElsewhere {
+		a.NoteElsewhere(cmd, list.Elsewhere)
+	}
+	return err
 }
 
 func addRunFilters(a *app.App, cmd *cobra.Command, query *api.RunQuery) {
@@ -107,9 +117,17 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 			render.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)),
 			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(fmt.Sprint(r.Version)), render.Text(r.StartedBy),
-			render.Text(strings.Join(r.Nodes, ",")), render.Text(runReason(r, now.Location())))
+			render.Text(nodesOf(r, ",")), render.Text(runReason(r, now.Location())))
 	}
 	return t
+}
+
+// nodesOf lists the nodes of a run. The list ends with "..." if it is full, so that the run may have used more.
+func nodesOf(r *model.Run, separator string) string {
+	if len(r.Nodes) < model.MaxRunNodes {
+		return strings.Join(r.Nodes, separator)
+	}
+	return strings.Join(r.Nodes, separator) + separator + "..."
 }
 
 // runReason explains why a run failed, is waiting or was late. If the run does the work of a past scheduled time, as

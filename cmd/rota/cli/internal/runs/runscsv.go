@@ -69,7 +69,7 @@ func runRow(r *model.Run, zone *time.Location) []string {
 		r.ID, r.Namespace, r.Job, strconv.FormatUint(r.Version, 10), string(r.State), r.Trigger,
 		textCell(cmp.Or(r.StartedBy, r.StarterName())), textCell(strings.Join(r.ApprovedBy, ", ")),
 		timeCell(r.DueAt()), timeCell(r.StartedAt), timeCell(r.EndedAt), seconds, strconv.Itoa(r.Retries),
-		strings.Join(r.Nodes, " "), textCell(params), textCell(runReason(r, zone)),
+		nodesOf(r, " "), textCell(params), textCell(runReason(r, zone)),
 	}
 }
 
