@@ -44,7 +44,7 @@ func TestCompletionOfNames(t *testing.T) {
 		"shadow release report p":        "prepare :4",
 		"status ":                        "prepare report :4",
 		"status 01":                      "01KJM0 :4",
-		"cancel ":                        "01KJM0 :4",
+		"cancel 01":                      "01KJM0 :4",
 		"logs default/report ":           "main :4",
 		"run report --param e":           "env= :6",
 		"run report --param env=":        "env=test env=prod :4",

@@ -10,19 +10,15 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// TestExplainNoRun: commands that change a run take no job for one, and say so.
-func TestExplainNoRun(t *testing.T) {
+func TestANameThatIsNeitherARunNorAJob(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{
-		"/v1/runs/":         refuse(400, api.CodeBadRequest, "not a run ID"),
-		"GET /v1/jobs/hung": answer(200, api.Job{}),
-		"GET /v1/jobs/":     refuse(404, api.CodeNotFound, "no such job"),
+		"/v1/runs/":     refuse(400, api.CodeBadRequest, "not a run ID"),
+		"GET /v1/jobs/": refuse(404, api.CodeNotFound, "no such job"),
 	})
 	for _, command := range []string{"cancel", "retry", "retry --latest"} {
-		for name, want := range map[string]string{"hung": `"rota runs hung" lists the job's runs`, "hnug": `no run or job named "hnug"`} {
-			got := execute(t.Context(), "", append(strings.Fields(command), name)...)
-			if got.code != app.ExitUsage || !strings.Contains(got.stderr, want) {
-				t.Errorf("rota %s %s: exit code %d, %q; want %q", command, name, got.code, got.stderr, want)
-			}
+		got := execute(t.Context(), "", append(strings.Fields(command), "hnug")...)
+		if got.code != app.ExitUsage || !strings.Contains(got.stderr, `no run or job named "hnug"`) {
+			t.Errorf("rota %s: got %v", command, got)
 		}
 	}
 }

@@ -13,13 +13,13 @@ import (
 
 const decisionHelp = `
 
-RUN is the run's ID, or at least its first six characters. You can omit TASK if exactly one
-task of the run waits for approval. "rota ready" lists the tasks that wait. "rota status" and
-"rota audit" show who decided.`
+RUN is the run's ID, or at least its first six characters. JOB stands for its only run that waits
+for approval. You can omit TASK if exactly one task of the run waits. "rota ready" lists the tasks
+that wait. "rota status" and "rota audit" show who decided.`
 
 func approveCommand(a *app.App) *cobra.Command {
 	return decisionCommand(a, true, &cobra.Command{
-		Use:     "approve RUN [TASK]",
+		Use:     "approve RUN|JOB [TASK]",
 		Short:   "Approve a task that waits for approval",
 		Long:    `Approve a task with driver = "approval". The task succeeds, and the run continues.` + decisionHelp,
 		Example: `  rota approve 01MATG4P sign-off --comment "checked on staging"`,
@@ -28,7 +28,7 @@ func approveCommand(a *app.App) *cobra.Command {
 
 func rejectCommand(a *app.App) *cobra.Command {
 	return decisionCommand(a, false, &cobra.Command{
-		Use:     "reject RUN [TASK]",
+		Use:     "reject RUN|JOB [TASK]",
 		Short:   "Reject a task that waits for approval",
 		Long:    `Reject a task with driver = "approval". The task fails. "rota retry" asks again.` + decisionHelp,
 		Example: `  rota reject 01MATG4P sign-off --comment "not before the release"`,
@@ -44,9 +44,9 @@ func decisionCommand(a *app.App, approve bool, cmd *cobra.Command) *cobra.Comman
 		if len(args) == 2 && args[1] == "" {
 			return app.Usagef(cmd, "TASK is empty")
 		}
-		run, _, err := client.Run(cmd.Context(), args[0], api.Read{})
+		run, err := withRun(a, cmd, client, args[0], runsToDecide(client, args[1:]), runReader(client, api.Read{}))
 		if err != nil {
-			return explainNoRun(cmd.Context(), a, client, args[0], err)
+			return err
 		}
 		task, err := taskToDecide(&run, args[1:])
 		if err != nil {

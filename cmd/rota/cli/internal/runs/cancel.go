@@ -11,9 +11,10 @@ import (
 func cancelCommand(a *app.App) *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{
-		Use:   "cancel RUN",
+		Use:   "cancel RUN|JOB",
 		Short: "Stop a run",
-		Long: `Stop a run. RUN is its ID, or at least the first six characters of the ID.
+		Long: `Stop a run. RUN is its ID, or at least the first six characters of the ID. JOB stands for
+its only active run.
 
 Tasks with run_if_stopped still run after the other tasks have been stopped. Use --force
 to stop or skip those tasks as well.`,
@@ -25,10 +26,10 @@ to stop or skip those tasks as well.`,
 			if force {
 				cancel = client.ForceCancelRun
 			}
-			run, err := cancel(cmd.Context(), args[0])
+			run, err := withRun(a, cmd, client, args[0], activeRuns(a.Now()), cancel)
 			switch {
 			case err != nil:
-				return explainNoRun(cmd.Context(), a, client, args[0], err)
+				return err
 			case run.State.Ended():
 				return a.Say(cmd, run, "Run %s of %s: %s.", run.ID, run.JobKey(), run.State)
 			case run.Cleanup == model.CleanupRunning && !run.Cancelling:

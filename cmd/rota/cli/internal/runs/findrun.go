@@ -66,31 +66,5 @@ func chooseRun(runs []model.Run, now time.Time, forOutput bool) (*model.Run, str
 	return run, note
 }
 
-// explainNoRun says of an error for a run whose ID a command was to have whether a job has that
-// name.
-func explainNoRun(ctx context.Context, a *app.App, client *api.Client, name string, err error) error {
-	if !app.IsNoRun(name, err) {
-		return err
-	}
-	switch _, jobErr := client.Job(ctx, a.JobKey(name), 0); {
-	case jobErr == nil:
-		return &app.NoRunError{Cause: err, Text: fmt.Sprintf("%q is a job, but this command requires a run ID: \"rota runs %s\" lists the job's runs", name, name)}
-	case api.ErrorCode(jobErr) == api.CodeNotFound:
-		return a.NoSuchRun(name, err)
-	case api.ErrorCode(jobErr) == api.CodeForbidden && !api.IsRunID(name):
-		return jobErr
-	}
-	return err
-}
-
-// explainNoRetry is explainNoRun for a run that was to be retried, which may have been dropped from its job's history.
-func explainNoRetry(ctx context.Context, a *app.App, client *api.Client, name string, err error) error {
-	explained := explainNoRun(ctx, a, client, name, err)
-	if !app.IsNoRun(name, err) || !api.IsRunID(name) {
-		return explained
-	}
-	return fmt.Errorf(`%w. If the run is no longer kept, "rota backfill JOB --failed" runs the failed times of its job again`, explained)
-}
-
 // hasStarted reports whether something of a run may have been written.
 func hasStarted(r *model.Run) bool { return r.StartedAt != 0 }

@@ -23,6 +23,9 @@ characters of the ID. The shards that did not succeed run again, followed by eve
 that depends on them. Work that succeeded is not repeated. The run keeps its version of
 the job, and its attempt numbers continue.
 
+JOB stands for its only failed or cancelled run. A run does not count if a later run with the
+same params has succeeded.
+
 --update continues the run with the job's current version, after you have applied a fix.
 The run keeps its ID, run.time, parameter values, outputs and workspace. Tasks that
 succeeded are kept even if they have changed. New tasks run. A job that the run has
@@ -67,7 +70,7 @@ type retryOptions struct {
 func retryCommand(a *app.App) *cobra.Command {
 	var o retryOptions
 	cmd := &cobra.Command{
-		Use:   "retry RUN",
+		Use:   "retry RUN|JOB",
 		Short: "Retry a failed or cancelled run",
 		Long:  retryHelp,
 		Example: `  rota retry 01MATG4P
@@ -80,9 +83,13 @@ func retryCommand(a *app.App) *cobra.Command {
 			if o.dryRun {
 				return showRetryPlan(a, cmd, client, args[0], o.RetryRun)
 			}
-			run, done, err := o.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
+			var done string
+			run, err := withRun(a, cmd, client, args[0], runsToRetry(o.choosesShards()), func(ctx context.Context, id string) (run api.Run, err error) {
+				run, done, err = o.retry(ctx, client, cmd.ErrOrStderr(), id)
+				return run, err
+			})
 			if err != nil {
-				return explainNoRetry(cmd.Context(), a, client, args[0], err)
+				return err
 			}
 			return sayStarted(a, cmd, client, &run, o.watch, done)
 		}),
@@ -184,10 +191,10 @@ func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes
 }
 
 // showRetryPlan prints the tasks that a retry would keep and run.
-func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string, o api.RetryRun) error {
-	plan, err := client.PlanRetry(cmd.Context(), id, o)
+func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name string, o api.RetryRun) error {
+	plan, err := withRun(a, cmd, client, name, runsToRetry(false), func(ctx context.Context, id string) (model.RetryPlan, error) { return client.PlanRetry(ctx, id, o) })
 	if err != nil {
-		return explainNoRetry(cmd.Context(), a, client, id, err)
+		return err
 	}
 	return a.Show(cmd, plan, func(w *app.Output) {
 		if plan.ToVersion == plan.FromVersion {

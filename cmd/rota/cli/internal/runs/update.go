@@ -15,7 +15,7 @@ func updateCommand(a *app.App) *cobra.Command {
 	var task string
 	var parallel int
 	cmd := &cobra.Command{
-		Use:   "update RUN",
+		Use:   "update RUN|JOB",
 		Short: "Change an active run's parallelism or job version",
 		Long: `Change a run that has not ended. Applying a job does not affect its active runs.
 
@@ -39,9 +39,9 @@ error names the task. An approval is asked again if its question or a task after
 			return nil
 		},
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			run, _, err := client.Run(cmd.Context(), args[0], api.Read{Brief: true})
+			run, err := withRun(a, cmd, client, args[0], activeRuns(a.Now()), runReader(client, api.Read{Brief: true}))
 			if err != nil {
-				return explainNoRun(cmd.Context(), a, client, args[0], err)
+				return err
 			}
 			if latest {
 				return updateVersion(a, cmd, client, &run)
