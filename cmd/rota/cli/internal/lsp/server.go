@@ -50,7 +50,7 @@ type server struct {
 func Serve(ctx context.Context, stream io.ReadWriteCloser, options Options) error {
 	s := &server{options: options, changed: make(chan struct{}, 1), documents: map[string]*document{}, unchecked: map[string]bool{}}
 	s.handler = protocol.Handler{
-		Initialize: s.initialize, Shutdown: s.shutdown,
+		Initialize: s.initialize, Shutdown: s.shutdown, WorkspaceDidChangeWorkspaceFolders: s.didChangeFolders,
 		TextDocumentDidOpen: s.didOpen, TextDocumentDidChange: s.didChange, TextDocumentDidSave: s.didSave, TextDocumentDidClose: s.didClose,
 		TextDocumentCompletion: s.complete, TextDocumentHover: s.hover, TextDocumentFormatting: s.format,
 	}
@@ -81,6 +81,9 @@ func (s *server) handle(_ context.Context, conn *jsonrpc2.Conn, request *jsonrpc
 	if request.Method == protocol.MethodExit {
 		return nil, conn.Close()
 	}
+	if err := s.checkPhase(request.Method); err != nil {
+		return nil, err
+	}
 	call := &glsp.Context{Method: request.Method}
 	if request.Params != nil {
 		call.Params = *request.Params
@@ -93,14 +96,36 @@ func (s *server) handle(_ context.Context, conn *jsonrpc2.Conn, request *jsonrpc
 		return nil, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: "rota does not support " + request.Method}
 	case !validParams:
 		return nil, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: fmt.Sprintf("invalid parameters of %s: %v", request.Method, err)}
+	case err != nil: // the handlers fail only because of their parameters
+		return nil, &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: err.Error()}
 	}
-	return result, err
+	return result, nil
+}
+
+// codeNotInitialized is the error code ServerNotInitialized of the protocol.
+const codeNotInitialized = -32002
+
+// checkPhase refuses a method that comes too early or too late in the life of the server.
+func (s *server) checkPhase(method string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch initializes := method == protocol.MethodInitialize; {
+	case s.shutDown:
+		return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: "the server has been shut down, and accepts only exit"}
+	case initializes && s.handler.IsInitialized():
+		return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: "the server is already initialized"}
+	case !initializes && !s.handler.IsInitialized():
+		return &jsonrpc2.Error{Code: codeNotInitialized, Message: "the server is not initialized: send initialize first"}
+	}
+	return nil
 }
 
 func (s *server) initialize(_ *glsp.Context, params *protocol.InitializeParams) (any, error) {
-	if params.RootURI != nil {
-		s.workspace.setRoot(pathOf(*params.RootURI))
+	folders := params.WorkspaceFolders
+	if len(folders) == 0 && params.RootURI != nil {
+		folders = []protocol.WorkspaceFolder{{URI: *params.RootURI}}
 	}
+	s.workspace.changeRoots(folders, nil)
 	return protocol.InitializeResult{
 		ServerInfo: &protocol.InitializeResultServerInfo{Name: "rota"},
 		Capabilities: protocol.ServerCapabilities{
@@ -108,6 +133,9 @@ func (s *server) initialize(_ *glsp.Context, params *protocol.InitializeParams) 
 			CompletionProvider:         &protocol.CompletionOptions{TriggerCharacters: []string{".", `"`}},
 			HoverProvider:              true,
 			DocumentFormattingProvider: true,
+			Workspace: &protocol.ServerCapabilitiesWorkspace{
+				WorkspaceFolders: &protocol.WorkspaceFoldersServerCapabilities{Supported: new(true), ChangeNotifications: &protocol.BoolOrString{Value: true}},
+			},
 		},
 	}, nil
 }
@@ -134,6 +162,11 @@ func (s *server) didChange(_ *glsp.Context, params *protocol.DidChangeTextDocume
 		s.setDocument(params.TextDocument.URI, newDocument(params.TextDocument.URI, whole.Text))
 	}
 	return nil
+}
+
+func (s *server) didChangeFolders(_ *glsp.Context, params *protocol.DidChangeWorkspaceFoldersParams) error {
+	s.workspace.changeRoots(params.Event.Added, params.Event.Removed)
+	return s.didSave(nil, nil)
 }
 
 // didSave checks all documents again, because they may use the declarations of the saved file.

@@ -33,6 +33,14 @@ type editor struct {
 // startEditor writes files into a new directory, and starts a server for it.
 func startEditor(t testing.TB, files map[string]string) *editor {
 	t.Helper()
+	e := connectEditor(t, files)
+	e.call("initialize", object{"rootUri": e.uri(""), "capabilities": object{}}, nil)
+	return e
+}
+
+// connectEditor is like startEditor, but does not initialize the server.
+func connectEditor(t testing.TB, files map[string]string) *editor {
+	t.Helper()
 	e := &editor{t: t, dir: filepath.Join(t.TempDir(), "my jobs"), published: make(chan protocol.PublishDiagnosticsParams, 100), ended: make(chan error, 1)}
 	for name, text := range files {
 		e.write(name, text)
@@ -46,7 +54,6 @@ func startEditor(t testing.TB, files map[string]string) *editor {
 		return nil, err
 	}
 	e.conn = jsonrpc2.NewConn(t.Context(), jsonrpc2.NewBufferedStream(own, jsonrpc2.VSCodeObjectCodec{}), jsonrpc2.HandlerWithError(receive))
-	e.call("initialize", object{"rootUri": e.uri(""), "capabilities": object{}}, nil)
 	return e
 }
 
@@ -174,12 +181,44 @@ func TestBadInputDoesNotEndTheServer(t *testing.T) {
 			e.ask(method, "j.hcl", strings.Count(text, "\n"), len(text))
 		}
 	}
-	for method, params := range map[string]any{"no/such/method": nil, "textDocument/hover": []int{1}, "textDocument/completion": object{}} {
-		if err := e.conn.Call(t.Context(), method, params, nil); err == nil || errors.Is(err, jsonrpc2.ErrClosed) {
-			t.Errorf("%s: %v", method, err)
-		}
-	}
+	e.refuses("no/such/method", nil, jsonrpc2.CodeMethodNotFound)
+	e.refuses("textDocument/hover", []int{1}, jsonrpc2.CodeInvalidParams)
+	e.refuses("textDocument/completion", object{}, jsonrpc2.CodeInvalidParams)
+	e.refuses("initialize", object{}, jsonrpc2.CodeInvalidRequest)
 	expect(t, e.open("j.hcl", jobWith(`command = "true"`)), "")
+	e.call("shutdown", nil, nil)
+	e.refuses("textDocument/hover", object{}, jsonrpc2.CodeInvalidRequest)
+}
+
+func (e *editor) refuses(method string, params any, code int64) {
+	e.t.Helper()
+	err := e.conn.Call(e.t.Context(), method, params, nil)
+	if refusal, ok := errors.AsType[*jsonrpc2.Error](err); !ok || refusal.Code != code {
+		e.t.Errorf("%s: got %v, want the code %d", method, err, code)
+	}
+}
+
+func TestWorkspaceFolders(t *testing.T) {
+	e := connectEditor(t, map[string]string{"a/shared/l.hcl": `locals { program = "true" }`, "b/shared/l.hcl": `locals { other = "true" }`})
+	e.refuses("textDocument/hover", object{}, codeNotInitialized)
+	e.call("initialize", object{"workspaceFolders": []object{{"uri": e.uri("b")}, {"uri": e.uri("a")}}}, nil)
+	expect(t, e.open("b/team/j.hcl", jobWith(`command = local.other`)), "")
+	expect(t, e.open("a/team/j.hcl", jobWith(`command = local.program`)), "")
+	expect(t, e.change("a/team/j.hcl", jobWith(`command = local.other`)), "severity 1")
+}
+
+func TestAMissingValueCausesNoWarning(t *testing.T) {
+	const text = `variable "host" {}
+job "a" {
+  env = merge({ PGHOST = var.host }, { DIR = "/srv" })
+  task "main" {
+    driver  = "shell"
+    command = "ls \"$DIR\""
+  }
+}`
+	if got := startEditor(t, nil).open("j.hcl", text); strings.Contains(got, "severity 2") || !strings.Contains(got, "Missing value") {
+		t.Error(got)
+	}
 }
 
 func TestExit(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+	protocol "github.com/tliron/glsp/protocol_3_16"
 
 	"github.com/rota-scheduler/rota/scheduling/language/jobedit"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
@@ -20,11 +21,14 @@ import (
 // maxEntries bounds the files and directories that one search of the workspace visits.
 const maxEntries = 20_000
 
+// maxRoots bounds the workspace folders.
+const maxRoots = 1000
+
 // A workspace finds the other job files that a document may be applied with: those in its directory, and those below
-// the editor's root directory. It reads them as they are saved. It is safe for concurrent use.
+// the editor's workspace folder that contains it. It reads them as they are saved. It is safe for concurrent use.
 type workspace struct {
-	mu   sync.Mutex
-	root string
+	mu    sync.Mutex
+	roots []string
 	// files holds the job files of the directories in searched. previous holds those from before the last invalidation.
 	files, previous map[string]*neighbor
 	searched        map[string]bool
@@ -43,10 +47,33 @@ type neighbor struct {
 	uses         []string
 }
 
-func (w *workspace) setRoot(root string) {
+// changeRoots adds and removes workspace folders.
+func (w *workspace) changeRoots(added, removed []protocol.WorkspaceFolder) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.root = root
+	for _, folder := range removed {
+		w.roots = slices.DeleteFunc(w.roots, func(root string) bool { return root == pathOf(folder.URI) })
+	}
+	for _, folder := range added {
+		if root := pathOf(folder.URI); root != "" && len(w.roots) < maxRoots && !slices.Contains(w.roots, root) {
+			w.roots = append(w.roots, root)
+		}
+	}
+}
+
+// rootOf returns the outermost workspace folder that contains a directory, or "".
+func (w *workspace) rootOf(dir string) (found string) {
+	for _, root := range w.roots {
+		if contains(root, dir) && (found == "" || len(root) < len(found)) {
+			found = root
+		}
+	}
+	return found
+}
+
+func contains(dir, path string) bool {
+	relative, err := filepath.Rel(dir, path)
+	return dir != "" && err == nil && filepath.IsLocal(relative)
 }
 
 // invalidate makes the next call look for new and changed files.
@@ -68,16 +95,15 @@ func (w *workspace) neighbors(d *document) (found []*neighbor) {
 	defer w.mu.Unlock()
 	dir := filepath.Dir(d.path)
 	w.search(dir, false)
-	relative, err := filepath.Rel(w.root, dir)
-	inRoot := w.root != "" && err == nil && filepath.IsLocal(relative)
-	if inRoot {
-		w.search(w.root, true)
+	root := w.rootOf(dir)
+	if root != "" {
+		w.search(root, true)
 	}
 	distance := map[*neighbor]int{}
 	for path, n := range w.files {
 		way, _ := filepath.Rel(dir, path)
 		distance[n] = strings.Count(way, string(filepath.Separator))
-		if path != d.path && (inRoot || distance[n] == 0) {
+		if path != d.path && (contains(root, path) || distance[n] == 0) {
 			found = append(found, n)
 		}
 	}
