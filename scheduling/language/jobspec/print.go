@@ -1,6 +1,8 @@
 package jobspec
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 
@@ -10,6 +12,9 @@ import (
 // maxScanned bounds the source text that Write reads for the lines it shows. The
 // HCL library reads a file from its beginning to its end for each diagnostic.
 const maxScanned = 4 << 20
+
+// maxExcerpt bounds the source lines that are printed for one diagnostic, in bytes.
+const maxExcerpt = 4 << 10
 
 // Write prints diagnostics in HCL's format, each with the source lines that it refers to. If there are very many
 // diagnostics for large files, the later ones give only the line number. width is the column at which text is wrapped;
@@ -29,6 +34,8 @@ func Write(w io.Writer, diags hcl.Diagnostics, sources []Source, width uint, col
 		if file := files[subject(d).Filename]; file != nil {
 			if scanned += len(file.Bytes); scanned > maxScanned {
 				writer = without
+			} else if d = withShortExcerpt(d, file.Bytes); len(linesOf(file.Bytes, subject(d))) > maxExcerpt {
+				writer = without
 			}
 		}
 		if err := writePlace(w, subject(d)); err != nil {
@@ -39,6 +46,26 @@ func Write(w io.Writer, diags hcl.Diagnostics, sources []Source, width uint, col
 		}
 	}
 	return nil
+}
+
+// withShortExcerpt returns a diagnostic for only the first line of its subject if all of its lines are too long to print.
+func withShortExcerpt(d *hcl.Diagnostic, text []byte) *hcl.Diagnostic {
+	at := subject(d)
+	if len(linesOf(text, hcl.RangeOver(at, *cmp.Or(d.Context, &at)))) <= maxExcerpt {
+		return d
+	}
+	short := *d
+	at.End = at.Start
+	short.Subject, short.Context = &at, nil
+	return &short
+}
+
+// linesOf returns the whole lines of a text that a range touches.
+func linesOf(text []byte, at hcl.Range) []byte {
+	start := min(at.Start.Byte, len(text))
+	end := min(max(at.End.Byte, start), len(text))
+	rest, _, _ := bytes.Cut(text[end:], []byte("\n"))
+	return text[bytes.LastIndexByte(text[:start], '\n')+1 : end+len(rest)]
 }
 
 func isSubject(diags hcl.Diagnostics, name string) bool {

@@ -29,7 +29,7 @@ type reporter struct {
 
 func (r *reporter) add(diags ...*hcl.Diagnostic) {
 	for _, d := range diags {
-		switch {
+		switch d = shortened(d); {
 		case r.distinct && r.has(d):
 		case len(r.diags) >= maxDiagnostics:
 			r.dropped++
@@ -39,6 +39,20 @@ func (r *reporter) add(diags ...*hcl.Diagnostic) {
 			r.diags = append(r.diags, explain(d))
 		}
 	}
+}
+
+// maxDetail bounds the text of a problem, which may quote a name or a value of any length.
+const maxDetail = 4 << 10
+
+// shortened omits the middle of a long text, because its end usually says what to do.
+func shortened(d *hcl.Diagnostic) *hcl.Diagnostic {
+	if len(d.Detail) <= maxDetail {
+		return d
+	}
+	const kept = 400
+	short := *d
+	short.Detail = strings.ToValidUTF8(d.Detail[:kept]+" […] "+d.Detail[len(d.Detail)-kept:], "")
+	return &short
 }
 
 func (r *reporter) has(d *hcl.Diagnostic) bool {
