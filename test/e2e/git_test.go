@@ -101,11 +101,11 @@ func TestJobsFromGit(t *testing.T) {
 	want(viewer(everything("apply")...), 1, "requires an operator or an admin")
 
 	git("add", ".")
-	edit("default/report.hcl", "echo two", "echo '```2' @all")
-	want(viewer("plan", dir, "--recursive", "--markdown"), 3, "! report\n", "\n-     echo two\n+     echo '```2' @all\n", "1 to change")
+	edit("default.report.hcl", "echo two", "echo '```2' @all")
+	want(viewer("plan", dir, "--markdown"), 3, "! report\n", "\n-     echo two\n+     echo '```2' @all\n", "1 to change")
 	git("commit", "-qam", "first")
 	want(c.CLI(node, everything("apply")...), 0)
-	edit("default/report.hcl", "echo one", "echo 1")
+	edit("default.report.hcl", "echo one", "echo 1")
 	want(c.CLI(node, everything("apply")...), 0)
 	commit := git("rev-parse", "HEAD")[:12]
 	want(viewer("history", "report"), 0, commit+"-dirty ", commit+" ")
@@ -113,10 +113,10 @@ func TestJobsFromGit(t *testing.T) {
 	// Objects that jobs of the files or of other namespaces still use are not deleted.
 	want(c.StartCLI(node, "job \"x\" {\n task \"t\" {\n command = \"true\"\n pool = \"shared\"\n }\n}", "apply", "-", "--namespace", "other").Wait(), 0)
 	want(c.StartCLI(node, `receiver "slack" "pager" { url = "http://127.0.0.1:1/" }`, "apply", "-", "--namespace", "other").Wait(), 0)
-	edit("default/keep.hcl", "job", "calendar \"c\" { namespace = \"other\" }\njob")
-	git("rm", "-qf", "web/old.hcl", "web/_defaults.hcl", "_pools/spare.hcl", "_pools/shared.hcl", "_pools/db.hcl", "default/_calendars/office.hcl", "default/_receivers/ops.hcl")
+	edit("default.keep.hcl", "job", "calendar \"c\" { namespace = \"other\" }\njob")
+	git("rm", "-qf", "web.old.hcl", "web._defaults.hcl", "_pools.spare.hcl", "_pools.shared.hcl", "_pools.db.hcl", "default._calendars.office.hcl", "default._receivers.ops.hcl")
 	want(viewer(everything("plan")...), 2, "pool db (job report uses it)", "calendar office", "receiver ops")
-	git("rm", "-qf", "default/report.hcl")
+	git("rm", "-qf", "default.report.hcl")
 	want(viewer(everything("plan")...), 3, "- report\n", "- web/old\n", "- receiver ops\n", "- calendar office\n", "- defaults of namespace web\n", "- pool spare\n",
 		"pool shared is in no file, but is kept because job other/x uses it", "have no job in them: other", "receiver other/pager is in no file, but is kept", "0 to change, 7 to delete")
 	want(c.CLI(node, everything("apply")...), 0)
@@ -124,6 +124,13 @@ func TestJobsFromGit(t *testing.T) {
 	if left := want(viewer("export"), 0, `job "keep"`, `job "deploy"`, `job "x"`, `pool "shared"`); strings.Count("\n"+left, "\n}") != 6 {
 		t.Errorf("want three jobs, a pool, a calendar and a receiver:\n%s", left)
 	}
+
+	// The jobs of another team, even with the same name, do not fail the check for drift. A moved job does.
+	checkDrift := func() cluster.Result { return viewer("plan", dir, "--fail-on-warning", "--prune", "--all-namespaces") }
+	want(c.StartCLI(node, `job "keep" {`+"\n"+`task "t" { command = "true" }`+"\n}", "apply", "-", "--namespace", "team").Wait(), 0)
+	want(checkDrift(), 0, "have no job in them: other, team")
+	edit("web.deploy.hcl", `"web"`, `"shop"`)
+	want(checkDrift(), 1, "they run twice")
 
 	// JSON is held to the same rules as HCL.
 	for text, refusal := range map[string]string{

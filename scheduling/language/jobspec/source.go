@@ -1,6 +1,7 @@
 package jobspec
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -37,6 +38,17 @@ type Source struct {
 	Bytes []byte
 }
 
+// partSuffix follows the name of a file in the Name of one of its parts, and precedes the number of a line.
+const partSuffix = " (after line "
+
+// File returns the name of the file that the source is, or is a part of.
+func (s Source) File() string {
+	if file, line, found := strings.CutLast(s.Name, partSuffix); found && strings.HasSuffix(line, ")") {
+		return file
+	}
+	return s.Name
+}
+
 // NewSource returns the source for the content of a file, which may be UTF-16 or begin with a byte order mark.
 func NewSource(name string, content []byte) Source {
 	return Source{Name: name, Bytes: input.Decode(content)}
@@ -46,6 +58,50 @@ func NewSource(name string, content []byte) Source {
 // appear once. A directory stands for the *.hcl files directly in it, sorted by name, except hidden files. Errors wrap
 // model.ErrTooLarge, ErrTooManyFiles, ErrNoFiles or an error of the file system.
 func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
+	return readFiles(paths, stdin, false)
+}
+
+// PartMark is a line that begins each part of a large export. A file that begins with it may have MaxTotalBytes.
+const PartMark = "# rota export: the following part is read like a file of its own\n"
+
+// ReadParts is like ReadFiles, but returns a Source for each part of a file that begins with PartMark.
+func ReadParts(paths []string, stdin io.Reader) ([]Source, error) {
+	files, err := readFiles(paths, stdin, true)
+	var sources []Source
+	for _, file := range files {
+		sources = append(sources, partsOf(file)...)
+		if len(sources) > MaxFiles {
+			return nil, fmt.Errorf("%w, including the parts of %s: use at most %d in one call", ErrTooManyFiles, file.Name, MaxFiles)
+		}
+	}
+	return sources, err
+}
+
+// beginsPart reports whether a text begins with PartMark, which may end with CRLF.
+func beginsPart(text []byte) bool { return bytes.HasPrefix(text, []byte(strings.TrimSpace(PartMark))) }
+
+// partsOf splits a file at each PartMark. It stops after MaxFiles parts. The lines of a part count from its mark.
+func partsOf(file Source) (parts []Source) {
+	if !beginsPart(file.Bytes) {
+		return []Source{file}
+	}
+	number, start, end := 0, 0, 0
+	for line := range bytes.Lines(file.Bytes) {
+		number++
+		end += len(line)
+		switch {
+		case !beginsPart(line):
+			parts[len(parts)-1].Bytes = file.Bytes[start:end]
+		case len(parts) > MaxFiles:
+			return parts
+		default:
+			parts, start = append(parts, Source{Name: fmt.Sprintf("%s%s%d)", file.Name, partSuffix, number)}), end
+		}
+	}
+	return parts
+}
+
+func readFiles(paths []string, stdin io.Reader, inParts bool) ([]Source, error) {
 	files, err := expand(paths)
 	if err != nil {
 		return nil, err
@@ -57,7 +113,7 @@ func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
 			return nil, errors.New("- is given twice, but standard input can be read only once")
 		}
 		stdinRead = stdinRead || file == "-"
-		src, err := readFile(file, stdin)
+		src, err := readFile(file, stdin, inParts)
 		if err != nil {
 			return nil, err
 		}
@@ -112,14 +168,14 @@ func expandOne(path string) ([]string, error) {
 		files = append(files, filepath.Join(path, name))
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%w in the directory %s: it has no file named *%s", ErrNoFiles, path, fileSuffix)
+		return nil, fmt.Errorf("%w in the directory %s: it has no file named *%s, and only --recursive reads subdirectories", ErrNoFiles, path, fileSuffix)
 	}
 	return files, nil
 }
 
-func readFile(path string, stdin io.Reader) (Source, error) {
+func readFile(path string, stdin io.Reader, inParts bool) (Source, error) {
 	if path == "-" {
-		return readBounded(StdinName, stdin, MaxSourceBytes)
+		return readBounded(StdinName, stdin, MaxSourceBytes, inParts)
 	}
 	f, err := os.Open(path)
 	if err != nil {
@@ -127,13 +183,16 @@ func readFile(path string, stdin io.Reader) (Source, error) {
 	}
 	defer f.Close() //nolint:errcheck // only read from
 	if strings.HasSuffix(path, ".json") {
-		return readBounded(path, f, MaxSourceBytes)
+		return readBounded(path, f, MaxSourceBytes, inParts)
 	}
-	return readBounded(path, f, MaxFileBytes)
+	return readBounded(path, f, MaxFileBytes, inParts)
 }
 
-func readBounded(name string, r io.Reader, limit int) (Source, error) {
+func readBounded(name string, r io.Reader, limit int, inParts bool) (Source, error) {
 	text, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
+	if err == nil && inParts && len(text) > limit && beginsPart(input.Decode(text[:2*len(PartMark)+2])) {
+		return readBounded(name, io.MultiReader(bytes.NewReader(text), r), MaxTotalBytes, false)
+	}
 	if err != nil {
 		return Source{}, fmt.Errorf("job file %s: %w", name, err)
 	}

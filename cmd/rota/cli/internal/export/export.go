@@ -5,12 +5,12 @@ package export
 import (
 	"bytes"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobprint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -73,6 +73,16 @@ func (c *Content) Warnings() (warnings []string) {
 	return warnings
 }
 
+// Oversize returns a warning if the content is too much for one apply. textBytes is the size of its files.
+func (c *Content) Oversize(textBytes int) []string {
+	all := api.PutJobs{Jobs: c.All.Jobs, Pools: c.All.Pools, Receivers: c.All.Receivers, Calendars: c.All.Calendars, Defaults: c.All.Defaults, Apps: c.All.Apps}
+	if textBytes <= jobspec.MaxTotalBytes && len(all.Jobs) <= jobspec.MaxJobs && all.CheckSize() == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("one command cannot apply all of this export, because it takes at most %d jobs and %d MiB when stored: "+
+		`apply the files of "rota export --dir DIR" in several groups, such as one for each namespace`, jobspec.MaxJobs, model.MaxCommandBytes>>20)}
+}
+
 // Item is the job file of one object.
 type Item struct {
 	// Title names the object in messages.
@@ -80,9 +90,9 @@ type Item struct {
 	Text  string
 	// IsJSON is set if Text is JSON, because HCL cannot express the object.
 	IsJSON bool
-	// dir and name make up the path of the file, without its suffix.
-	dir, name string
-	file      jobprint.File
+	// name is the name of the file, without its suffix.
+	name string
+	file jobprint.File
 }
 
 // Items returns a file for each object.
@@ -97,33 +107,32 @@ func (c *Content) Items() []Item {
 	return items
 }
 
-// split returns the items without their texts. Names of objects begin with a letter or a digit, so the directories and
-// files whose names begin with "_" cannot collide with a namespace or a job.
+// split returns the items without their texts. Their files need no subdirectories, which a command reads only on request.
 func (c *Content) split() (items []Item) {
 	key := func(namespace, name string) string { return model.JobKey{Namespace: namespace, Name: name}.String() }
 	for i, d := range c.All.Defaults {
-		items = append(items, Item{Title: "the defaults of namespace " + d.Namespace, dir: d.Namespace, name: "_defaults", file: jobprint.File{Defaults: c.All.Defaults[i : i+1]}})
+		items = append(items, Item{Title: "the defaults of namespace " + d.Namespace, name: d.Namespace + "._defaults", file: jobprint.File{Defaults: c.All.Defaults[i : i+1]}})
 	}
 	for i, pool := range c.All.Pools {
-		items = append(items, Item{Title: "pool " + pool.Name, dir: "_pools", name: pool.Name, file: jobprint.File{Pools: c.All.Pools[i : i+1]}})
+		items = append(items, Item{Title: "pool " + pool.Name, name: "_pools." + pool.Name, file: jobprint.File{Pools: c.All.Pools[i : i+1]}})
 	}
 	for i, cal := range c.All.Calendars {
-		items = append(items, Item{Title: "calendar " + key(cal.Namespace, cal.Name), dir: path.Join(cal.Namespace, "_calendars"), name: cal.Name, file: jobprint.File{Calendars: c.All.Calendars[i : i+1]}})
+		items = append(items, Item{Title: "calendar " + key(cal.Namespace, cal.Name), name: cal.Namespace + "._calendars." + cal.Name, file: jobprint.File{Calendars: c.All.Calendars[i : i+1]}})
 	}
 	for i, app := range c.All.Apps {
-		items = append(items, Item{Title: "executor app " + app.Key().String(), dir: path.Join(app.Namespace, "_executor_apps"), name: app.Name, file: jobprint.File{Apps: c.All.Apps[i : i+1]}})
+		items = append(items, Item{Title: "executor app " + app.Key().String(), name: app.Namespace + "._executor_apps." + app.Name, file: jobprint.File{Apps: c.All.Apps[i : i+1]}})
 	}
 	for i := range c.All.Receivers {
 		r := &c.All.Receivers[i]
-		item := Item{Title: "receiver " + r.Key().String(), dir: path.Join(r.Namespace, "_receivers"), name: r.Name, file: jobprint.File{Receivers: c.All.Receivers[i : i+1]}}
+		item := Item{Title: "receiver " + r.Key().String(), name: r.Namespace + "._receivers." + r.Name, file: jobprint.File{Receivers: c.All.Receivers[i : i+1]}}
 		if r.IsHeartbeat() {
-			item.Title, item.dir, item.name = "the heartbeat", ".", "_heartbeat"
+			item.Title, item.name = "the heartbeat", "_heartbeat"
 		}
 		items = append(items, item)
 	}
 	for i := range c.All.Jobs {
 		job := &c.All.Jobs[i]
-		items = append(items, Item{Title: "job " + job.Key().String(), dir: job.Namespace, name: job.Name, file: jobprint.File{Jobs: c.All.Jobs[i : i+1]}})
+		items = append(items, Item{Title: "job " + job.Key().String(), name: job.Namespace + "." + job.Name, file: jobprint.File{Jobs: c.All.Jobs[i : i+1]}})
 	}
 	return items
 }

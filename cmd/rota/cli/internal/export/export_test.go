@@ -2,7 +2,9 @@ package export
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,16 +30,38 @@ func TestManyJobsCanBeAppliedAtOnce(t *testing.T) {
 	jobs[500].Spec.Tasks[0].Command = "cafe\u0301"
 	content, dir := New(jobprint.File{}, jobs, nil), t.TempDir()
 	files, warnings, err := Write(dir, content.Items())
-	if err != nil || len(files) != 3 || len(warnings) != 1 || !strings.Contains(warnings[0], "default/job-0500.hcl contains JSON") {
+	if err != nil || len(files) != 3 || len(warnings) != 1 || !strings.Contains(warnings[0], "default.job-0500.hcl contains JSON") {
 		t.Fatal(files, warnings, err)
 	}
-	for i := range files {
-		files[i] = filepath.Join(dir, files[i])
-	}
-	sources, err := jobspec.ReadFiles(files, nil)
+	sources, err := jobspec.ReadParts([]string{dir}, nil)
 	read, diags := jobspec.Decode(sources, jobspec.Options{})
+	slices.SortFunc(read.Jobs, func(a, b model.JobSpec) int { return strings.Compare(a.Name, b.Name) })
 	if err != nil || diags.HasErrors() || (jobprint.File{Jobs: read.Jobs}).JSON() != content.All.JSON() {
 		t.Errorf("the files differ from the jobs: %v %v", err, diags)
+	}
+}
+
+func TestALargeExportCanBeApplied(t *testing.T) {
+	var jobs []api.Job
+	for i := range 45 {
+		jobs = append(jobs, job(fmt.Sprint("job-", i), "true"))
+		jobs[i].Spec.Tasks[0].Args = []string{strings.Repeat("x", 100_000)}
+	}
+	jobs[30].Spec.Tasks[0].Command = "cafe\u0301"
+	content, path := New(jobprint.File{}, jobs, nil), filepath.Join(t.TempDir(), "all.hcl")
+	text := Join(content.Items())
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil || content.Oversize(len(text)) != nil {
+		t.Fatal(err, content.Oversize(len(text)))
+	}
+	for _, name := range []string{path, "-"} {
+		sources, err := jobspec.ReadParts([]string{name}, strings.NewReader(text))
+		read, diags := jobspec.Decode(sources, jobspec.Options{})
+		if err != nil || diags.HasErrors() || (jobprint.File{Jobs: read.Jobs}).JSON() != content.All.JSON() {
+			t.Errorf("%s differs from the jobs: %v %.500v", name, err, diags)
+		}
+	}
+	if New(jobprint.File{}, append(jobs, jobs...), nil).Oversize(0) == nil {
+		t.Error("there is no warning about more than one apply takes")
 	}
 }
 
@@ -58,7 +82,7 @@ func TestWarnings(t *testing.T) {
 
 func TestNamesThatDifferOnlyInCase(t *testing.T) {
 	files, _, err := Write(t.TempDir(), New(jobprint.File{}, []api.Job{job("Hourly", "true"), job("hourly", "true")}, nil).Items())
-	if got := fmt.Sprint(files, err); got != "[default/Hourly.hcl default/hourly+2.hcl] <nil>" {
+	if got := fmt.Sprint(files, err); got != "[default.Hourly.hcl default.hourly+2.hcl] <nil>" {
 		t.Error(got)
 	}
 }

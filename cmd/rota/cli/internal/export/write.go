@@ -5,17 +5,20 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // packedBytes is the size up to which a file is filled when objects have to share files.
 const packedBytes = jobspec.MaxFileBytes / 4
 
-// Write writes the items below a directory, and returns their paths relative to it. The directory must not exist, or
+// maxBaseBytes leaves room for the suffixes of a name within the 255 bytes that file systems allow.
+const maxBaseBytes = 240
+
+// Write writes the items into a directory, and returns the names of the files. The directory must not exist, or
 // contain only hidden entries such as .git. No file is overwritten.
 func Write(dir string, items []Item) (files, warnings []string, err error) {
 	entries, err := os.ReadDir(dir)
@@ -38,23 +41,37 @@ func Write(dir string, items []Item) (files, warnings []string, err error) {
 	}
 	files, taken := []string{}, map[string]bool{}
 	for _, item := range items {
-		name := freePath(path.Join(item.dir, item.name), taken)
-		if err := create(root, name, item.Text); err != nil {
+		name := freePath(item.name, taken)
+		if err := create(root, name, Join([]Item{item})); err != nil {
 			return nil, nil, fmt.Errorf("the export in %s is incomplete: write %s: %w", dir, item.Title, err)
 		}
 		if files = append(files, name); item.IsJSON {
 			warnings = append(warnings, fmt.Sprintf("%s contains JSON, because HCL cannot express %s exactly", name, item.Title))
 		}
-		if len(item.Text) > jobspec.MaxFileBytes {
-			warnings = append(warnings, fmt.Sprintf("%s is too large to be read from a directory: apply it from standard input", name))
-		}
 	}
 	return files, warnings, nil
+}
+
+// Join returns the items as one file. If that exceeds the limit of a file, it consists of parts that are read one by one.
+func Join(items []Item) string {
+	texts := make([]string, len(items))
+	for i := range items {
+		texts[i] = items[i].Text
+	}
+	if whole := strings.Join(texts, "\n"); len(whole) <= jobspec.MaxFileBytes {
+		return whole
+	}
+	var parts strings.Builder
+	for _, part := range pack(items) {
+		parts.WriteString(jobspec.PartMark + strings.TrimSuffix(part.Text, "\n") + "\n")
+	}
+	return parts.String()
 }
 
 // freePath returns the path of a job file that differs from all earlier ones in more than letter case, which the file
 // systems of macOS and Windows ignore.
 func freePath(base string, taken map[string]bool) string {
+	base = model.ClipWhole(base, maxBaseBytes)
 	name := base + ".hcl"
 	for n := 2; taken[strings.ToLower(name)]; n++ {
 		name = fmt.Sprintf("%s+%d.hcl", base, n)
@@ -64,9 +81,6 @@ func freePath(base string, taken map[string]bool) string {
 }
 
 func create(root *os.Root, name, text string) error {
-	if err := root.MkdirAll(path.Dir(name), 0o777); err != nil {
-		return err
-	}
 	f, err := root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return err
@@ -75,20 +89,18 @@ func create(root *os.Root, name, text string) error {
 	return errors.Join(err, f.Close())
 }
 
-// pack joins the items of each directory into few files, because one command reads at most jobspec.MaxFiles.
+// pack joins the items into few files, because one command reads at most jobspec.MaxFiles.
 func pack(items []Item) (packed []Item) {
-	parts := map[string]int{}
 	for len(items) > 0 {
 		first, texts, size := items[0], []string{}, 0
 		for _, item := range items {
-			if size += len(item.Text); len(texts) > 0 && (first.IsJSON || item.IsJSON || item.dir != first.dir || size > packedBytes) {
+			if size += len(item.Text); len(texts) > 0 && (first.IsJSON || item.IsJSON || size > packedBytes) {
 				break
 			}
 			texts = append(texts, item.Text)
 		}
 		if len(texts) > 1 {
-			parts[first.dir]++
-			first.name, first.Text = fmt.Sprintf("_part-%03d", parts[first.dir]), strings.Join(texts, "\n")
+			first.name, first.Text = fmt.Sprintf("_part-%03d", len(packed)+1), strings.Join(texts, "\n")
 		}
 		packed, items = append(packed, first), items[len(texts):]
 	}

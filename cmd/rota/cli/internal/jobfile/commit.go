@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // gitTimeout bounds all calls of git for one command.
@@ -29,14 +31,14 @@ func (f *File) FindCommits(ctx context.Context) (warnings []string) {
 	defer cancel()
 	byRoot, commits := map[string]map[string]string{}, map[string]string{}
 	for _, source := range f.read {
-		root, path := repositoryOf(source.Name)
+		root, path := repositoryOf(source.File())
 		if root == "" {
 			continue
 		}
 		if byRoot[root] == nil {
 			byRoot[root] = map[string]string{}
 		}
-		byRoot[root][path] = source.Name
+		byRoot[root][path] = source.File()
 	}
 	for root, names := range byRoot {
 		if err := commitsIn(ctx, root, names, commits); err != nil {
@@ -44,7 +46,7 @@ func (f *File) FindCommits(ctx context.Context) (warnings []string) {
 		}
 	}
 	for i := range f.content.Sources {
-		f.content.Sources[i].Commit = commits[f.content.Sources[i].File]
+		f.content.Sources[i].Commit = commits[jobspec.Source{Name: f.content.Sources[i].File}.File()]
 	}
 	slices.Sort(warnings)
 	return warnings

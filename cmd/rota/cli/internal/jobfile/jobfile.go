@@ -135,7 +135,7 @@ func Load(ctx context.Context, vars *Variables, paths []string, namespace string
 // LoadForCluster is like Load, but accepts the jobs for which isStored returns true even if they could not be created
 // any more. See [jobspec.Options].
 func LoadForCluster(ctx context.Context, isStored func(*model.JobSpec) bool, vars *Variables, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
-	sources, err := Read(ctx, paths, stdin)
+	sources, err := Await(ctx, func() ([]jobspec.Source, error) { return jobspec.ReadParts(paths, stdin) })
 	if err != nil {
 		return nil, err
 	}

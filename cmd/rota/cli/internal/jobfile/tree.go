@@ -133,13 +133,13 @@ func (f *File) unreadSources() ([]jobspec.Source, error) {
 	}
 	loaded := map[string]bool{}
 	for _, source := range f.read {
-		loaded[filepath.Clean(source.Name)] = true
+		loaded[filepath.Clean(source.File())] = true
 	}
 	unread := slices.DeleteFunc(w.files, func(path string) bool { return loaded[path] })
 	if len(unread) == 0 {
 		return nil, nil
 	}
-	return jobspec.ReadFiles(unread, nil)
+	return jobspec.ReadParts(unread, nil)
 }
 
 // jobsOf returns the jobs that some sources define, each with its file; false if the sources have errors.

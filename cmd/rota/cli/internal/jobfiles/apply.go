@@ -148,6 +148,7 @@ func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.Fil
 	if err != nil {
 		return err
 	}
+	unwanted.noteSpared(a, cmd)
 	if flags.failOnWarning {
 		tried, err := unwanted.send(ctx, file.Body(), client.DryRun)
 		if err != nil {

@@ -15,11 +15,13 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobprint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 const exportHelp = `Write the jobs, receivers, calendars, executor apps, pools and namespace defaults of the cluster as job
 files. Applying the files to the same cluster changes nothing. Without --dir, they are printed as one file.
+Above 1 MiB, comments divide that file into parts; keep those comments.
 
 By default every namespace that you can read is exported. --namespace selects one namespace, without the
 pools and the heartbeat, and JOB selects one job.
@@ -92,23 +94,30 @@ func readExport(ctx context.Context, a *app.App, client *api.Client, namespace s
 
 func printExport(a *app.App, cmd *cobra.Command, content *export.Content) error {
 	if a.JSON() {
-		return printFile(cmd, content.All.JSON())
+		text := content.All.JSON()
+		if len(text) > jobspec.MaxSourceBytes {
+			app.Warn(cmd.ErrOrStderr(), []string{"the output is too large to be applied as one file in JSON: omit --output json"})
+		}
+		return printFile(cmd, text)
 	}
-	var texts, inexact []string
-	for _, item := range content.Items() {
-		if texts = append(texts, item.Text); item.IsJSON {
+	items := content.Items()
+	var inexact []string
+	for _, item := range items {
+		if item.IsJSON {
 			inexact = append(inexact, item.Title)
 		}
 	}
+	text := export.Join(items)
 	switch {
-	case len(inexact) > 0:
+	case len(inexact) > 0 && !strings.HasPrefix(text, jobspec.PartMark): // only a part can have a syntax of its own
 		app.Warn(cmd.ErrOrStderr(), []string{"the output is a job file in JSON, because HCL cannot express these objects exactly: " + listProblems(inexact) +
 			". With --dir, only their files contain JSON"})
-		return printFile(cmd, content.All.JSON())
-	case len(texts) == 0:
+		text = export.Join([]export.Item{{Text: content.All.JSON()}})
+	case len(items) == 0:
 		fmt.Fprintln(cmd.ErrOrStderr(), "There is nothing to export.")
 	}
-	return printFile(cmd, strings.Join(texts, "\n"))
+	app.Warn(cmd.ErrOrStderr(), content.Oversize(len(text)))
+	return printFile(cmd, text)
 }
 
 // printFile prints a job file unchanged, except that a terminal gets no control characters.
@@ -121,13 +130,14 @@ func printFile(cmd *cobra.Command, text string) error {
 }
 
 func writeExport(a *app.App, cmd *cobra.Command, content *export.Content, dir string) error {
-	files, warnings, err := export.Write(dir, content.Items())
+	items := content.Items()
+	files, warnings, err := export.Write(dir, items)
 	if err != nil {
 		return err
 	}
-	app.Warn(cmd.ErrOrStderr(), warnings)
+	app.Warn(cmd.ErrOrStderr(), append(warnings, content.Oversize(len(export.Join(items)))...))
 	written := struct {
 		Files []string `json:"files"`
 	}{files}
-	return a.Say(cmd, written, `Wrote %s to %s. "rota plan --recursive" compares them with the cluster.`, render.Count(len(files), "file"), render.Clean(dir))
+	return a.Say(cmd, written, `Wrote %s to %s. "rota plan %[2]s" compares them with the cluster.`, render.Count(len(files), "file"), render.Clean(dir))
 }

@@ -63,7 +63,7 @@ func planCommand(a *app.App) *cobra.Command {
 		},
 		RunE: withFiles(a, &vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
 			file.Shadow = shadow
-			p, err := makePlan(cmd.Context(), a, client, file, &prune)
+			p, err := makePlan(a, cmd, client, file, &prune)
 			if err != nil {
 				return err
 			}
@@ -105,11 +105,13 @@ func showPlan(a *app.App, cmd *cobra.Command, p *plan, markdown bool) error {
 }
 
 // makePlan asks the cluster what an apply would change, and compares the changed jobs with their current versions.
-func makePlan(ctx context.Context, a *app.App, client *api.Client, file *jobfile.File, prune *pruneFlags) (*plan, error) {
+func makePlan(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, prune *pruneFlags) (*plan, error) {
+	ctx := cmd.Context()
 	unwanted, err := findSurplus(ctx, a, client, file, prune)
 	if err != nil {
 		return nil, err
 	}
+	unwanted.noteSpared(a, cmd)
 	results, err := unwanted.send(ctx, file.Body(), client.DryRun)
 	if err != nil {
 		return nil, err

@@ -3,7 +3,6 @@ package jobfiles
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -90,6 +90,8 @@ type surplus struct {
 	jobs     []model.JobKey
 	others   []declaration
 	warnings []string
+	// spared has the namespace of each job that is kept because the files have no job in its namespace.
+	spared []string
 }
 
 // findSurplus returns the objects that --prune deletes. It changes nothing, and returns an error if one of them is
@@ -119,33 +121,59 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 	return s, checkPrunedDeclarations(ctx, file, s.others)
 }
 
-// findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It only warns about a namespace
-// in which the files have no job, because its jobs probably come from other files.
+// findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It spares a namespace in which the
+// files have no job, because its jobs probably come from other files.
 func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
 	keys, err := jobKeys(ctx, client, namespace)
-	keep, covered, others := model.KeysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
-	byName := map[string]model.JobKey{}
-	for i := range wanted {
-		byName[wanted[i].Name] = wanted[i].Key()
+	if err != nil {
+		return err
 	}
-	var twins []string
+	keep, stored, covered := model.KeysOf(wanted), setOf(keys), namespacesOfJobs(wanted)
+	created := map[string]*model.JobSpec{}
+	for i := range wanted {
+		if !stored[wanted[i].Key()] {
+			created[wanted[i].Name] = &wanted[i]
+		}
+	}
+	var namesakes []model.JobKey
 	for _, key := range keys {
 		if _, ok := slices.BinarySearch(covered, key.Namespace); !ok {
-			others[key.Namespace] = true
-			if twin, ok := byName[key.Name]; ok {
-				twins = append(twins, fmt.Sprintf("%s/%s (%s in the files)", key.Namespace, key.Name, twin))
+			s.spared = append(s.spared, key.Namespace)
+			if created[key.Name] != nil {
+				namesakes = append(namesakes, key)
 			}
 		} else if !keep[key] {
 			s.jobs = append(s.jobs, key)
 		}
 	}
-	if len(others) > 0 {
-		s.warnings = append(s.warnings, "these namespaces keep all their jobs, because the files have no job in them: "+listProblems(slices.Sorted(maps.Keys(others))))
+	return s.warnOfMoves(ctx, client, namesakes, created)
+}
+
+// warnOfMoves warns if a new job has the name and the tasks of a spared job. The name alone means nothing, because other
+// teams use the same names.
+func (s *surplus) warnOfMoves(ctx context.Context, client *api.Client, namesakes []model.JobKey, created map[string]*model.JobSpec) error {
+	jobs, err := readJobs(ctx, client, namesakes)
+	sameWork := func(a, b model.Task) bool {
+		return a.Name == b.Name && a.Command == b.Command && slices.Equal(a.Args, b.Args)
 	}
-	if len(twins) > 0 {
-		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(twins))
+	var moved []string
+	for i := range jobs {
+		if twin := created[jobs[i].Name]; slices.EqualFunc(twin.Tasks, jobs[i].Spec.Tasks, sameWork) {
+			moved = append(moved, fmt.Sprintf("%s/%s (%s in the files)", jobs[i].Namespace, jobs[i].Name, twin.Key()))
+		}
+	}
+	if len(moved) > 0 {
+		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(moved))
 	}
 	return err
+}
+
+// noteSpared names the namespaces that were not pruned. That is no warning, because it is normal in a shared cluster.
+func (s *surplus) noteSpared(a *app.App, cmd *cobra.Command) {
+	if len(s.spared) > 0 && !a.JSON() {
+		names := listProblems(slices.Compact(slices.Sorted(slices.Values(s.spared))))
+		fmt.Fprintf(cmd.ErrOrStderr(), "These namespaces keep all their jobs, because the files have no job in them: %s.\n", render.Clean(names))
+	}
 }
 
 // send applies a request or makes a dry run of it. The warnings of the response include the consequences of the prune.
