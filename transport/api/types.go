@@ -117,6 +117,9 @@ type Run struct {
 	// ChangedJobs lists the jobs of which a retry without update would use an old version: the run's own job, and the
 	// jobs of the called runs that have not succeeded. It is set only if the run has failed or was cancelled.
 	ChangedJobs []ChangedJob `json:"changed_jobs,omitempty"`
+	// Repeated is true in the response to a request that has started nothing, because an earlier request with the same
+	// Idempotency-Key had started this run.
+	Repeated bool `json:"repeated,omitempty"`
 }
 
 // Task is a task of a run, with its shards.
@@ -262,6 +265,8 @@ type Called struct {
 	RunID string `json:"run_id"`
 	// Params holds the parameter values that were taken from the request. It is omitted for a repeated request.
 	Params map[string]string `json:"params,omitempty"`
+	// Repeated is true if no run was started, because an earlier call with the same Idempotency-Key had started this one.
+	Repeated bool `json:"repeated,omitempty"`
 	// Ignored explains why no run was started. It is set for a test of a webhook, and for a push that deletes a branch or a tag.
 	Ignored string `json:"ignored,omitempty"`
 	// Warnings describes probable mistakes, such as an event of a Git service that sets none of the trigger's parameters.

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"maps"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -107,4 +108,28 @@ func TestARepeatedCallIsOneRun(t *testing.T) {
 	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "is paused")
 	w.putJob(spec("deploy"), 0)
 	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "cannot be called")
+}
+
+func TestAKeyCannotBeReusedWithOtherParams(t *testing.T) {
+	w := callable(t)
+	for _, route := range [][2]string{{"hook", deployCall}, {"operator", "/v1/jobs/deploy/run"}} {
+		send := func(params string) *httptest.ResponseRecorder {
+			return w.as(route[0], "POST", route[1], `{"params": {`+params+`}}`, runs.IdempotencyHeader, "k")
+		}
+		repeated := func(params string) bool { return answer[map[string]any](t, send(params), 201)["repeated"] == true }
+		if repeated(`"ref": "v1"`) || !repeated(`"ref": "v1"`) || !repeated(`"ref": "v1", "code": "x"`) {
+			t.Errorf("%s: only the later requests are repeats", route[1])
+		}
+		for _, params := range []string{`"ref": "v2"`, ``, `"ref": "v1", "code": "y"`} {
+			response := send(params)
+			wantError(t, response, 422, api.CodeInvalid, "use a new key")
+			if strings.Contains(response.Body.String(), "v1") {
+				t.Errorf("the error shows a value of the run: %s", response.Body)
+			}
+		}
+	}
+	w.putJob(spec("deploy"), 0) // a repeat is compared with the version of its run
+	if called := answer[api.Called](t, w.as("hook", "POST", deployCall, "ref=v1", runs.IdempotencyHeader, "k"), 201); !called.Repeated {
+		t.Errorf("after an update the response is %+v", called)
+	}
 }

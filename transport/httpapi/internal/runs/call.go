@@ -21,6 +21,7 @@ const (
 	// deletedParam is the param with which a call trigger asks for the pushes that delete a branch or a tag.
 	deletedParam    = "deleted"
 	deletionIgnored = `the push deletes a branch or a tag, so no run was started: add "` + deletedParam + `" to the trigger's params to receive such pushes`
+	callRepeated    = "an earlier call had the same " + IdempotencyHeader + ", so no new run was started"
 )
 
 // CallJob serves POST /v1/jobs/{name}/call. A caller may not read runs, so the response contains only the run's ID and
@@ -51,15 +52,18 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field
 	}
 	called := api.Called{Job: key}
-	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
+	started, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		called.Params, called.Warnings, err = body.params(spec)
 		return called.Params, err
 	})
 	if err != nil {
 		return err
 	}
-	called.RunID = run.ID
-	return respond.JSONAt(w, http.StatusCreated, index, called)
+	called.RunID, called.Repeated = started.ID, started.repeated
+	if started.repeated {
+		called.Params, called.Warnings = nil, []string{callRepeated}
+	}
+	return respond.JSONAt(w, http.StatusCreated, started.index, called)
 }
 
 // isTestDelivery reports whether a service has sent the request only to test the webhook. GitHub sends the event ping.

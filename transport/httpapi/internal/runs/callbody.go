@@ -96,6 +96,9 @@ func (b *callBody) fieldsFor(allowed []string) (callFields, error) {
 // or of an object "params" as in a request to start a run. It fails if the run would use a default in place of a value that
 // the caller has sent. The warnings name the params that an event of a Git service does not set.
 func (b *callBody) params(spec *model.JobSpec) (params map[string]string, warnings []string, err error) {
+	if err := spec.CheckCallable(); err != nil {
+		return nil, nil, err
+	}
 	allowed := spec.CallTrigger().Params
 	fields, err := b.fieldsFor(allowed)
 	if err != nil {

@@ -64,7 +64,7 @@ func answerChanged(w http.ResponseWriter, v *fsm.View, id string, index uint64) 
 	if run == nil {
 		return fmt.Errorf("run %s: %w", id, model.ErrNotFound)
 	}
-	return answerRun(w, v, run, http.StatusOK, index)
+	return startedRun{Run: run, index: index}.answer(w, v, http.StatusOK)
 }
 
 // CancelRun serves POST /v1/runs/{id}/cancel.

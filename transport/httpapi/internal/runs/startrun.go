@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 
 	"github.com/oklog/ulid/v2"
 
@@ -35,13 +36,13 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	if err != nil {
 		return err
 	}
-	run, index, err := a.awaitRun(r, runRequest{
+	started, err := a.awaitRun(r, runRequest{
 		StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At,
 	}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
-	return answerRun(w, a.Store.Read(), run, http.StatusCreated, index)
+	return started.answer(w, a.Store.Read(), http.StatusCreated)
 }
 
 // runRequest is a request for a run before it has been checked against a version of its job.
@@ -69,30 +70,90 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}}
-	run, index, err := a.awaitRun(r, request, func(spec *model.JobSpec) (map[string]string, error) {
+	started, err := a.awaitRun(r, request, func(spec *model.JobSpec) (map[string]string, error) {
 		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
 	})
 	if err != nil {
 		return err
 	}
-	return answerRun(w, a.Store.Read(), run, http.StatusOK, index)
+	return started.answer(w, a.Store.Read(), http.StatusOK)
+}
+
+// startedRun is the result of a request for a run.
+type startedRun struct {
+	*model.Run
+	index uint64
+	// repeated is true if an earlier request with the same idempotency key has created the run.
+	repeated bool
+}
+
+func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error {
+	row, _ := runOf(v, v, s.Run, false)
+	row.Repeated = s.repeated
+	return respond.JSONAt(w, status, max(s.index, v.Index()), row)
 }
 
 // awaitRun starts a run and returns it once it is known not to be refused.
-func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) (*model.Run, uint64, error) {
-	id, index, err := a.proposeRun(r, request, params)
+func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) (startedRun, error) {
+	cmd, index, err := a.proposeRun(r, request, params)
 	if err != nil {
-		return nil, 0, err
+		return startedRun{}, err
 	}
-	if err := a.awaitRelease(r, id); err != nil {
-		return nil, 0, err
+	if err := a.awaitRelease(r, cmd.ID); err != nil {
+		return startedRun{}, err
 	}
 	v := a.Store.Read()
-	run := v.Run(id)
+	run := v.Run(cmd.ID)
 	if run == nil {
-		return nil, 0, fmt.Errorf("run %s: %w", id, model.ErrNotFound) // its job was deleted meanwhile
+		return startedRun{}, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound) // its job was deleted meanwhile
 	}
-	return run, index, refusal(v, run)
+	started := startedRun{Run: run, index: index}
+	if r.Header.Get(IdempotencyHeader) != "" {
+		// Of two concurrent requests, the second learns only now that the run is not its own.
+		started.repeated = cmd.Version == uncheckedVersion || run.CreatedAt != cmd.At
+	}
+	if started.repeated {
+		if err := checkSameRequest(v, run, cmd, params); err != nil {
+			return startedRun{}, err
+		}
+	}
+	return started, refusal(v, run)
+}
+
+// checkSameRequest refuses a request that has the idempotency key of a run, but asks for other work. The error quotes no
+// value, because the caller may not be allowed to read the run.
+func checkSameRequest(v *fsm.View, run *model.Run, cmd *fsm.StartRun, params paramSource) error {
+	reused := func(how string) error {
+		return fmt.Errorf("%w: the idempotency key belongs to run %s, which %s: use a new key to start another run", model.ErrInvalid, run.ID, how)
+	}
+	if run.RetryOf != cmd.RetryOf {
+		return reused("was started by another kind of request")
+	}
+	if cmd.RetryOf != "" { // its params come from the run that it repeats
+		return nil
+	}
+	run, err := v.OpenRun(run)
+	if err != nil {
+		return err
+	}
+	spec := v.Spec(run)
+	given, err := params(spec)
+	if err != nil {
+		return err
+	}
+	wanted, err := spec.ResolveParams(given)
+	if err != nil {
+		return reused("has other params")
+	}
+	actual := run.ExactParams()
+	for i := range spec.Params {
+		name := spec.Params[i].Name
+		_, isGiven := given[name]
+		if (isGiven || !slices.Contains(run.Defaulted, name)) && wanted[name] != actual[name] {
+			return reused(fmt.Sprintf("has another value for the param %q", name))
+		}
+	}
+	return nil
 }
 
 const (
@@ -106,42 +167,42 @@ const (
 
 // proposeRun checks a run's params, patterns included, which Apply leaves out,
 // and proposes it for the version that they were checked against.
-func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource) (string, uint64, error) {
+func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource) (*fsm.StartRun, uint64, error) {
 	at, key := a.Clock(), request.Job
 	for range versionRaces {
 		v := a.Store.Read()
 		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), request.Call, at)
 		if err != nil {
-			return "", 0, err
+			return nil, 0, err
 		}
 		cmd := new(request.StartRun)
 		cmd.At, cmd.ID = at, id
 		if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
-			return "", 0, err
+			return nil, 0, err
 		}
 		if err := request.setTimes(v, cmd); err != nil {
-			return "", 0, err
+			return nil, 0, err
 		}
 		if cmd.Time != 0 {
 			if err := a.Lookup.State(v).SetTimeOfRun(cmd, request.dayEnd); err != nil {
-				return "", 0, err
+				return nil, 0, err
 			}
 		}
 		if cmd.RetryOf != "" {
 			cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))
 			if err != nil {
-				return "", 0, err
+				return nil, 0, err
 			}
 		}
 		if err := v.SealStart(cmd); err != nil {
-			return "", 0, err
+			return nil, 0, err
 		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
 		if job := a.Store.Read().Job(key); !errors.Is(err, model.ErrConflict) || job != nil && job.Version == cmd.Version {
-			return id, index, err
+			return cmd, index, err
 		}
 	}
-	return "", 0, fmt.Errorf("%w: job %s kept changing while its run was being started: repeat the request", model.ErrConflict, key)
+	return nil, 0, fmt.Errorf("%w: job %s kept changing while its run was being started: repeat the request", model.ErrConflict, key)
 }
 
 // checkRun gives a command its params, having checked them, and the version of its job that they were checked against.
@@ -152,11 +213,6 @@ func checkRun(c *auth.Caller, v *fsm.View, cmd *fsm.StartRun, params paramSource
 		return nil
 	}
 	spec := v.Version(cmd.Job, job.Version).Spec()
-	if cmd.Call {
-		if err := spec.CheckCallable(); err != nil {
-			return err
-		}
-	}
 	if cmd.Params, err = params(spec); err != nil {
 		return err
 	}
@@ -227,9 +283,4 @@ func manualRunID(job *model.Job, key string, call bool, at model.Time) (string, 
 	}
 	_, _ = rand.Read(id[6:]) // it never fails
 	return id.String(), nil
-}
-
-func answerRun(w http.ResponseWriter, v *fsm.View, run *model.Run, status int, index uint64) error {
-	row, _ := runOf(v, v, run, false)
-	return respond.JSONAt(w, status, max(index, v.Index()), row)
 }

@@ -170,13 +170,15 @@ func sayRun(a *app.App, cmd *cobra.Command, run *api.Run, quiet bool, format str
 	return a.Say(cmd, run, format, args...)
 }
 
+const repeatSentence = "Nothing was started: the key belongs to an earlier run."
+
 // sayStarted says what was done with a run, or waits for its end.
 func sayStarted(a *app.App, cmd *cobra.Command, client *api.Client, run *api.Run, o runOptions, done string) error {
 	if o.wait || o.follow {
 		return watchRun(a, cmd, client, run, o, done)
 	}
-	if run.State.Ended() && done == "started" { // a request with the same key made it
-		return sayRun(a, cmd, run, o.quiet, "Nothing was started: the key belongs to an earlier run. %s", endSentence(&run.Run))
+	if run.Repeated {
+		return sayRun(a, cmd, run, o.quiet, "%s %s", repeatSentence, endSentence(&run.Run))
 	}
 	if run.Delayed() {
 		return sayRun(a, cmd, run, o.quiet, `%s "rota cancel %s" cancels it.`, delaySentence(run, a.Now()), run.ID)
@@ -245,6 +247,8 @@ func watchRun(a *app.App, cmd *cobra.Command, client *api.Client, started *api.R
 	notes := cmd.ErrOrStderr()
 	switch {
 	case o.quiet:
+	case started.Repeated:
+		fmt.Fprintln(notes, repeatSentence)
 	case started.Delayed():
 		fmt.Fprintln(notes, delaySentence(started, a.Now()))
 	default:
