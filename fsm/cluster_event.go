@@ -33,6 +33,8 @@ const (
 	namespacedCount = "namespaced count"
 	// byWorkerChange lists the events about workers by what has happened, the newest first.
 	byWorkerChange = "worker change"
+	// byRefusedJob lists the refused calls of each job, the newest first.
+	byRefusedJob = "refused job"
 )
 
 var namespacedKey, eventCursorKey = rowkey.Text("namespaced"), rowkey.Text("events")
@@ -58,6 +60,7 @@ func clusterEventIndexes() []*storage.Index {
 		storage.IndexOf(byClass, func(e *model.ClusterEvent) []byte { return numberedKey(eventClass(e), e.Seq) }),
 		storage.IndexOf(byNamespaced, func(e *model.ClusterEvent) []byte { return numberedKey(namespaced(e), e.Seq) }),
 		storage.IndexOf(byWorkerChange, func(e *model.ClusterEvent) []byte { return numberedKey(workerChangeKey(e), ^e.Seq) }),
+		storage.IndexOf(byRefusedJob, func(e *model.ClusterEvent) []byte { return numberedKey(refusedJobKey(e), ^e.Seq) }),
 		storage.CountOf(classCount, eventClass),
 		storage.CountOf(namespacedCount, namespaced),
 	}
@@ -77,6 +80,8 @@ func eventClass(e *model.ClusterEvent) []byte {
 	switch {
 	case e.IsProblem():
 		return rowkey.Texts("problems", e.Namespace, 0)
+	case e.Kind == model.ClusterEventCallRefused:
+		return rowkey.Texts("calls", e.Namespace, 0)
 	case e.Worker:
 		return rowkey.Text("workers")
 	case e.Node == "", e.IsLeaderChange():

@@ -76,6 +76,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
 	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
 	model.OpSetValueKeys:     func() any { return new(SetValueKeys) },
+	model.OpNoteRefusedCall:  func() any { return new(NoteRefusedCall) },
 	model.OpEraseHistory:     func() any { return new(EraseHistory) },
 	model.OpDismissFailures:  func() any { return new(DismissFailures) },
 
@@ -276,7 +277,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"InheritsZone", "Passed", "Source", "Shadow", "Basis", "KeepPause", "MustBeNew", "Local"},
 	reflect.TypeFor[model.JobSource]():    {"Commit"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files", "OverlapBy"},
-	reflect.TypeFor[StartRun]():           {"For", "Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
+	reflect.TypeFor[StartRun]():           {"For", "Call", "Hold", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins", "Params"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem", "Group", "Closed", "UndoneFrom"},

@@ -20,6 +20,8 @@ type StartRun struct {
 	Version uint64            `codec:"v,omitempty"`
 	// Call: it is the job's call trigger that starts the run, not a person. It needs FeatureTriggers.Format().
 	Call bool `codec:"c,omitempty"`
+	// Hold is set for a call that its sender would not repeat. With FeatureHeldCalls, a pause holds its run.
+	Hold bool `codec:"ho,omitempty"`
 	// Notified: a notify block starts it. Upstream is the run of the event, if it has one, and UpstreamAt its WorkTime.
 	// They need FeatureNodeFaults.Format().
 	Notified   bool       `codec:"n,omitempty"`
@@ -124,6 +126,9 @@ func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSp
 	}
 	c.noteGivenParams(run, cmd)
 	run.Side, run.Again = c.startsSideRun(cmd, spec), cmd.Again && c.supports(model.FeatureWholeLoads)
+	if c.holdsCall(cmd) && run.OverlapPolicy().Skips {
+		run.Overlap = model.OverlapQueue // otherwise the first held run would keep out all others
+	}
 	c.setStarter(run, c.starterOf(cmd))
 	return run, nil
 }
@@ -167,6 +172,9 @@ func (v *View) checkRoomForRun(cmd *StartRun) error {
 	if cmd.Notified { // an event cannot be asked to come back later
 		return nil
 	}
+	if v.holdsCall(cmd) { // its run does not start before a binding pause has ended
+		return v.checkWaitingQuota(cmd.Job.Namespace)
+	}
 	return cmp.Or(v.checkUnbound(cmd.Job, "run"), v.checkWaitingQuota(cmd.Job.Namespace))
 }
 
@@ -196,6 +204,8 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 			return model.Origin{}, err
 		}
 		return v.originOfRetry(cmd)
+	case v.holdsCall(cmd):
+		return model.Origin{Trigger: model.TriggerCall}, cmp.Or(spec.CheckCallable(), v.checkRoomToHold(cmd.Job))
 	case cmd.Call:
 		return model.Origin{Trigger: model.TriggerCall}, cmp.Or(checkNotIdle(job), spec.CheckCallable())
 	case cmd.Notified:

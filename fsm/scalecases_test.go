@@ -488,6 +488,7 @@ func clusterCases() []scaleCase {
 				return model.RegionLatency{Regions: [2]string{"a", numberedName("r", i)}, RTT: model.Duration(second)}
 			})}}
 		}},
+		{op: model.OpNoteRefusedCall, name: "one", state: allJobs, command: fixed(NoteRefusedCall{At: later, Job: model.JobKey{Namespace: model.DefaultNamespace, Name: numberedName("j", 0)}})},
 		// The remaining commands write the settings at most, whatever the size of the state.
 		{op: model.OpSetValueKeys, name: "all", state: noJobs, command: fixed(SetValueKeys{Keys: make([]model.ValueKey, model.MaxValueKeys)})},
 		{op: model.OpKeepPublicKey, name: "one", state: noJobs, command: fixed(KeepPublicKey{Pin: "pin"})},

@@ -149,6 +149,7 @@ var dispatch = makeDispatch(
 	def(model.OpEraseHistory, "erase_history", applyEraseHistory),
 	def(model.OpDismissFailures, "dismiss_failures", applyDismissFailures),
 	def(model.OpSetValueKeys, "set_value_keys", applySetValueKeys),
+	def(model.OpNoteRefusedCall, "note_refused_call", applyNoteRefusedCall),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

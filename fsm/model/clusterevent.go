@@ -34,6 +34,8 @@ const (
 	ClusterEventProblemStarted = "problem_started"
 	// ClusterEventProblemEnded is the end of a problem.
 	ClusterEventProblemEnded = "problem_ended"
+	// ClusterEventCallRefused means that an authenticated call to a job's call trigger has started no run.
+	ClusterEventCallRefused = "call_refused"
 )
 
 // ClusterEventKinds returns all kinds of events.
@@ -42,7 +44,7 @@ func ClusterEventKinds() []string {
 		ClusterEventLeaderElected, ClusterEventLeaderTransferred,
 		ClusterEventNodeJoined, ClusterEventNodeLost, ClusterEventNodeStopped, ClusterEventNodeBack, ClusterEventNodeLeft,
 		ClusterEventAgentRestarted, ClusterEventAgentCrashed, ClusterEventVersionChanged, ClusterEventFormatRaised,
-		ClusterEventClockSet, ClusterEventBackupRestored, ClusterEventProblemStarted, ClusterEventProblemEnded,
+		ClusterEventClockSet, ClusterEventBackupRestored, ClusterEventProblemStarted, ClusterEventProblemEnded, ClusterEventCallRefused,
 	}
 }
 
@@ -61,7 +63,8 @@ type ClusterEvent struct {
 	Node string `codec:"n,omitempty" json:"node,omitempty"`
 	// Worker is true if that node is a worker. It is not set for problems.
 	Worker bool `codec:"w,omitempty" json:"worker,omitempty"`
-	// More is the number of further workers to which the same happened within a minute.
+	// More is the number of further workers to which the same happened within a minute, or of further calls that were
+	// refused for the same reason within an hour.
 	More int `codec:"m,omitempty" json:"more,omitempty"`
 	// MoreNodes holds the names of the first 20 of those workers.
 	MoreNodes []string `codec:"mn,omitempty" json:"more_nodes,omitempty"`
@@ -69,19 +72,20 @@ type ClusterEvent struct {
 	From string `codec:"f,omitempty" json:"from,omitempty"`
 	// To is the new version or log format.
 	To string `codec:"to,omitempty" json:"to,omitempty"`
-	// Namespace is the namespace of a problem. It is omitted if the event concerns the cluster.
+	// Namespace is the namespace of a problem or of a refused call. It is omitted if the event concerns the cluster.
 	Namespace string `codec:"ns,omitempty" json:"namespace,omitempty"`
-	// Job is the job that a problem concerns, if any.
+	// Job is the job that a problem or a refused call concerns, if any.
 	Job string `codec:"j,omitempty" json:"job,omitempty"`
 	// Problem is the kind of the problem that started or ended.
 	Problem string `codec:"p,omitempty" json:"problem,omitempty"`
-	// Subject is the subject of that problem.
+	// Subject is the subject of that problem, or the branch or tag of a refused push.
 	Subject string `codec:"s,omitempty" json:"subject,omitempty"`
 	// Severity is the severity of that problem.
 	Severity string `codec:"sv,omitempty" json:"severity,omitempty"`
 	// Text describes the event in English. Its wording may change.
 	//
-	// The state holds it only for problems. The API derives it from the other fields for all other events.
+	// The state holds it only for problems, and holds the reason of a refused call here. The API derives the rest from the
+	// other fields.
 	Text string `codec:"t,omitempty" json:"text"`
 	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`

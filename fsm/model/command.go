@@ -124,7 +124,8 @@ const (
 	OpEraseHistory     Opcode = 302 // rota erase
 	OpDismissFailures  Opcode = 303 // rota dismiss
 
-	OpSetValueKeys Opcode = 400 // the leader, once it has a key file, and when its first key has changed
+	OpSetValueKeys    Opcode = 400 // the leader, once it has a key file, and when its first key has changed
+	OpNoteRefusedCall Opcode = 401 // the leader, for an authenticated call that has started no run
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

@@ -450,6 +450,8 @@ const (
 	FeatureFollowerTimes Feature = 11
 	// FeatureInheritedZones lets a job without a time zone use the zone of the run that started it.
 	FeatureInheritedZones Feature = 11
+	// FeatureHeldCalls lets a pause hold the calls of Git services, and records refused calls in the history of the cluster.
+	FeatureHeldCalls Feature = 11
 	// FeatureScripts allows options in a task's shell, a shell that follows the #! line, and script_references.
 	FeatureScripts Feature = 11
 	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.

@@ -21,6 +21,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e.leaderless()
 	e.explainJob()
 	e.problems()
+	e.refusedCalls()
 	e.blockedBackfills()
 	e.delayedRuns()
 	e.receivers(s.Now.Add(-model.Day))

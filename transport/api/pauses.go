@@ -27,6 +27,10 @@ type PauseChange struct {
 	Skipped int `json:"skipped"`
 	// SkippedFrom is the scheduled time of the earliest skipped fire.
 	SkippedFrom model.Time `json:"skipped_from,omitzero"`
+	// ReleasedCalls lists the first 100 calls that the resumed jobs were holding.
+	ReleasedCalls []HeldCall `json:"released_calls,omitempty"`
+	// MoreReleasedCalls is the number of further such calls.
+	MoreReleasedCalls int `json:"more_released_calls,omitempty"`
 	// Pauses lists the bulk pauses that are now active.
 	Pauses []model.Pause `json:"pauses"`
 }

@@ -52,6 +52,8 @@ type Job struct {
 	// ResumesAt is the time at which the job is resumed automatically. It is omitted unless every pause that includes the
 	// job has a time limit.
 	ResumesAt model.Time `json:"resumes_at,omitzero"`
+	// ReleasedCalls lists the first 100 calls that the pause was holding. It is set only in the response to a resume.
+	ReleasedCalls []HeldCall `json:"released_calls,omitempty"`
 	// Delayed is the number of runs that were requested for a later time.
 	Delayed int `json:"delayed,omitempty"`
 	// NextDelayed is the earliest of the runs that were requested for a later time.
@@ -267,10 +269,24 @@ type Called struct {
 	Params map[string]string `json:"params,omitempty"`
 	// Repeated is true if no run was started, because an earlier call with the same Idempotency-Key had started this one.
 	Repeated bool `json:"repeated,omitempty"`
+	// Held is true if the job is paused, so that the run waits until the job is resumed.
+	Held bool `json:"held,omitempty"`
 	// Ignored explains why no run was started. It is set for a test of a webhook, and for a push that deletes a branch or a tag.
 	Ignored string `json:"ignored,omitempty"`
 	// Warnings describes probable mistakes, such as an event of a Git service that sets none of the trigger's parameters.
 	Warnings []string `json:"warnings,omitempty"`
+}
+
+// HeldCall is a call whose run was waiting for its paused job.
+type HeldCall struct {
+	// Job identifies the job.
+	Job model.JobKey `json:"job"`
+	// RunID is the ID of the run.
+	RunID string `json:"run_id"`
+	// At is the time of the call.
+	At model.Time `json:"at"`
+	// Params holds the parameter values that the call has given. Secrets are masked, and long values are shortened.
+	Params map[string]string `json:"params,omitempty"`
 }
 
 // StartRun is the optional body of a request to start a run.

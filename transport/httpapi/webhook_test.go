@@ -2,7 +2,9 @@ package httpapi
 
 import (
 	"cmp"
+	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -122,4 +124,73 @@ func TestGitLabsSecretTokenAuthenticatesOnlyCalls(t *testing.T) {
 	answer[api.Called](t, w.as("hook", "POST", deployCall, nil, "X-Gitlab-Token", "for a proxy"), 201)
 	wantError(t, w.call("POST", deployCall, nil, "X-Gitlab-Token", "wrong"), 401, api.CodeUnauthorized)
 	wantError(t, w.call("GET", "/v1/jobs", nil, "X-Gitlab-Token", tokenText("admin")), 401, api.CodeUnauthorized)
+}
+
+func TestAPauseHoldsTheEventsOfGitServices(t *testing.T) {
+	for _, overlap := range []string{model.OverlapQueue, model.OverlapForbid, model.OverlapAllow, model.OverlapReplace} {
+		w, s := callable(t), spec("deploy")
+		s.RunOverlap, s.Params = overlap, []model.Param{{Name: "ref", Default: new("main")}}
+		s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"ref"}}}
+		w.putJob(s, 0)
+		pause, resume := "/v1/jobs/deploy/pause", "/v1/jobs/deploy/resume"
+		if overlap == model.OverlapAllow {
+			pause, resume = "/v1/pause?namespace=default&binding", "/v1/resume?namespace=default"
+		}
+		answer[map[string]any](t, w.as("admin", "POST", pause, nil), 200)
+		wantError(t, w.as("hook", "POST", deployCall, "ref=v1"), 409, api.CodeConflict)
+		for i := range fsm.MaxQueuedRuns {
+			called := answer[api.Called](t, w.as("hook", "POST", deployCall, fmt.Sprintf("ref=v%d", i), "X-GitHub-Event", "push"), 201)
+			if !called.Held || !w.store.Read().Run(called.RunID).Held {
+				t.Fatalf("%s: call %d is not held: %+v", overlap, i, called)
+			}
+		}
+		wantError(t, w.as("hook", "POST", deployCall, "ref=last", "X-GitHub-Event", "push"), 409, api.CodeConflict, "cannot hold more than 100")
+		if e := fsm.First(w.store.Read().RefusedCalls(key("deploy"))); e == nil || e.Subject != "last" {
+			t.Errorf("%s: the last refusal is %+v", overlap, e)
+		}
+		released := answer[struct {
+			Calls []api.HeldCall `json:"released_calls"`
+		}](t, w.as("admin", "POST", resume, nil), 200).Calls
+		if len(released) != fsm.MaxQueuedRuns {
+			t.Fatalf("%s: %d calls were released", overlap, len(released))
+		}
+		for i, call := range released {
+			if run := w.store.Read().Run(call.RunID); run.Held || run.State.Ended() || call.Params["ref"] != fmt.Sprintf("v%d", i) {
+				t.Fatalf("%s: call %d is %+v, and its run is %+v", overlap, i, call, run)
+			}
+		}
+	}
+}
+
+func TestRefusedCallsLeaveATrace(t *testing.T) {
+	w, s := callable(t), spec("deploy")
+	s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "echo", Args: []string{"${params.ref}"}}
+	s.Params = []model.Param{{Name: "ref", Required: true}}
+	s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"ref"}}}
+	w.putJob(s, 0)
+	for range 3 {
+		wantError(t, w.as("hook", "POST", deployCall, `{"ref": "refs/heads/fix/#12"}`, "X-GitHub-Event", "push"), 403, api.CodeForbidden)
+	}
+	wantError(t, w.as("hook", "POST", deployCall, "hunter2"), 400, api.CodeBadRequest)
+	index := w.store.Index()
+	wantError(t, w.call("POST", deployCall, "ref=v1"), 401, api.CodeUnauthorized)
+	wantError(t, w.as("viewer", "POST", deployCall, "ref=v1"), 403, api.CodeForbidden)
+	wantError(t, w.as("hook", "POST", "/v1/jobs/other/call", "ref=v1"), 403, api.CodeForbidden)
+	if w.store.Index() != index {
+		t.Error("a caller without the right to the job has written to the log")
+	}
+	events := answer[api.List[model.ClusterEvent]](t, w.as("viewer", "GET", "/v1/cluster-events?kinds=call_refused", nil), 200).Items
+	if len(events) != 2 || strings.Contains(events[0].Text, "hunter2") || !strings.Contains(events[1].Text, "for refs/heads/fix/#12 was refused 3 times") {
+		t.Errorf("the events are %+v", events)
+	}
+	why := strings.Join(answer[api.Why](t, w.as("viewer", "GET", "/v1/jobs/deploy/why", nil), 200).Lines, "\n")
+	if !strings.Contains(why, "A call for refs/heads/fix/#12 was refused") {
+		t.Errorf("why says:\n%s", why)
+	}
+	for i := range 1100 {
+		w.must(model.OpNoteRefusedCall, &fsm.NoteRefusedCall{At: start, Job: key("deploy"), Ref: fmt.Sprint(i)})
+	}
+	if n := len(slices.Collect(w.store.Read().RefusedCalls(key("deploy")))); n != 1000 {
+		t.Errorf("%d refusals are kept", n)
+	}
 }

@@ -82,6 +82,9 @@ var sentences = map[string]string{
 }
 
 func describe(e *model.ClusterEvent) string {
+	if e.Kind == model.ClusterEventCallRefused {
+		return describeRefusedCall(e)
+	}
 	if e.Text != "" {
 		return e.Text
 	}
@@ -95,4 +98,16 @@ func describe(e *model.ClusterEvent) string {
 		nodes += fmt.Sprintf(" and %d other workers", e.More)
 	}
 	return strings.NewReplacer("{nodes}", nodes, "{from}", e.From, "{to}", e.To, "{problem}", e.Problem).Replace(sentence)
+}
+
+func describeRefusedCall(e *model.ClusterEvent) string {
+	text := "a call to job " + model.JobKey{Namespace: e.Namespace, Name: e.Job}.String()
+	if e.Subject != "" {
+		text += " for " + e.Subject
+	}
+	text += " was refused"
+	if e.More > 0 {
+		text += fmt.Sprintf(" %d times", e.More+1)
+	}
+	return text + ": " + e.Text
 }

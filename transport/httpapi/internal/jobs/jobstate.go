@@ -1,11 +1,13 @@
 package jobs
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -40,11 +42,34 @@ func (a *API) PauseJob(w http.ResponseWriter, r *http.Request, key model.JobKey)
 
 // ResumeJob serves POST /v1/jobs/{name}/resume.
 func (a *API) ResumeJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
+	before := a.Store.Read()
 	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key})
 	if err != nil {
 		return err
 	}
-	return a.answerJob(w, key, index)
+	released, _ := releasedCalls(before, a.Store.Read(), model.Selector{Namespace: key.Namespace, Name: key.Name})
+	return a.answerJob(w, key, index, released...)
+}
+
+// releasedCalls lists the first calls that are held in one state and no longer in the other, and counts the rest.
+func releasedCalls(before, after *fsm.View, jobs model.Selector) (calls []api.HeldCall, more int) {
+	const maxShownValue = 256
+	query := catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}, Triggers: []string{model.TriggerCall}}
+	var runs []*model.Run
+	for entry := range before.Catalog().Runs(query) {
+		if now := after.Run(entry.Row.ID); entry.Row.Held && now != nil && !now.Held {
+			runs = append(runs, entry.Row)
+		}
+	}
+	slices.SortStableFunc(runs, func(a, b *model.Run) int { return cmp.Compare(a.CreateIndex, b.CreateIndex) })
+	for _, run := range runs[:min(len(runs), fsm.MaxQueuedRuns)] {
+		call := api.HeldCall{Job: run.JobKey(), RunID: run.ID, At: run.CreatedAt, Params: map[string]string{}}
+		for name := range run.GivenParams() {
+			call.Params[name] = model.ClipWhole(run.Params[name], maxShownValue)
+		}
+		calls = append(calls, call)
+	}
+	return calls, len(runs) - len(calls)
 }
 
 // ReleaseJob serves POST /v1/jobs/{name}/release.
@@ -56,13 +81,15 @@ func (a *API) ReleaseJob(w http.ResponseWriter, r *http.Request, key model.JobKe
 	return a.answerJob(w, key, index)
 }
 
-func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) error {
+func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64, released ...api.HeldCall) error {
 	v := a.Store.Read()
 	job := v.Job(key)
 	if job == nil {
 		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
 	}
-	return respond.JSONAt(w, http.StatusOK, max(index, v.Index()), lookup.JobOf(a.Lookup.State(v), job))
+	row := lookup.JobOf(a.Lookup.State(v), job)
+	row.ReleasedCalls = released
+	return respond.JSONAt(w, http.StatusOK, max(index, v.Index()), row)
 }
 
 // DeleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the

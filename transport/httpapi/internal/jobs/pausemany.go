@@ -67,6 +67,8 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		change.Active -= change.Waiting
 		if paused {
 			change.Unchanged = countPausedWith(before, scope)
+		} else {
+			change.ReleasedCalls, change.MoreReleasedCalls = releasedCalls(before.View, s.View, jobs)
 		}
 		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
 		return respond.JSONAt(w, http.StatusOK, s.Index(), change)

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -32,16 +33,45 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	data, err := io.ReadAll(r.Body)
+	body := parseCallBody(data)
+	body.fromGit = cmp.Or(r.Header.Get("X-GitHub-Event"), r.Header.Get("X-Gitlab-Event"), r.Header.Get("X-Gitea-Event")) != ""
 	if err != nil {
-		return decode.BodyError(err)
+		err = decode.BodyError(err)
+	} else {
+		err = a.serveCall(w, r, key, body)
 	}
+	a.recordRefusal(r, key, body, err)
+	return err
+}
+
+// recordRefusal adds a call to the history if err refuses it. Otherwise only the sender would know, and a Git service tells
+// nobody.
+func (a *API) recordRefusal(r *http.Request, key model.JobKey, body *callBody, err error) {
+	if err == nil {
+		return
+	}
+	status, answer, known := respond.AnswerOf(err)
+	if v := a.Store.Read(); !known || status >= http.StatusInternalServerError || v.Job(key) == nil || !v.Settings().Supports(model.FeatureHeldCalls) {
+		return
+	}
+	cmd := &fsm.NoteRefusedCall{At: a.Clock(), Job: key, Reason: answer.Message}
+	if status == http.StatusBadRequest || status == http.StatusUnprocessableEntity { // the message may quote a password
+		cmd.Reason = fmt.Sprintf("its body or its params are not valid; the response with status %d says why", status)
+	}
+	if body.fromGit && json.Unmarshal(body.event["ref"], &cmd.Ref) == nil {
+		cmd.Ref = model.ClipWhole(strings.Join(strings.FieldsFunc(cmd.Ref, unicode.IsControl), " "), model.MaxErrorText)
+	}
+	if _, _, err := a.Propose(r, model.OpNoteRefusedCall, cmd); err != nil {
+		a.Logger.Warn("a refused call could not be recorded, so the history lacks it", "job", key, "error", err)
+	}
+}
+
+func (a *API) serveCall(w http.ResponseWriter, r *http.Request, key model.JobKey, body *callBody) error {
 	for name := range r.URL.Query() {
 		if name != "namespace" { // the run would have the default in place of what was meant
 			return respond.BadRequest("%.64q is in the URL, but a call takes its params from the body, as with curl -d NAME=VALUE", name)
 		}
 	}
-	body := parseCallBody(data)
-	body.fromGit = cmp.Or(r.Header.Get("X-GitHub-Event"), r.Header.Get("X-Gitlab-Event"), r.Header.Get("X-Gitea-Event")) != ""
 	if isTestDelivery(r.Header, body) {
 		return a.acknowledgeTest(w, key)
 	}
@@ -52,14 +82,14 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field
 	}
 	called := api.Called{Job: key}
-	started, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
+	started, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true, Hold: body.fromGit}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		called.Params, called.Warnings, err = body.params(spec)
 		return called.Params, err
 	})
 	if err != nil {
 		return err
 	}
-	called.RunID, called.Repeated = started.ID, started.repeated
+	called.RunID, called.Repeated, called.Held = started.ID, started.repeated, started.Held
 	if started.repeated {
 		called.Params, called.Warnings = nil, []string{callRepeated}
 	}
@@ -106,7 +136,7 @@ func (a *API) acknowledgeTest(w http.ResponseWriter, key model.JobKey) error {
 	}
 	called := api.Called{Job: key, Ignored: "the request only tests the webhook, so no run was started"}
 	if job.Paused {
-		called.Warnings = append(called.Warnings, "the job is paused, so calls are refused until it is resumed")
+		called.Warnings = append(called.Warnings, "the job is paused, so its runs wait until it is resumed")
 	}
 	if job.Shadow {
 		called.Warnings = append(called.Warnings, "the job is in shadow mode, so calls are refused until it is released")

@@ -2,6 +2,9 @@ package jobs
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -110,7 +113,7 @@ func resumeCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "resume JOB|--all|--namespace NAME|--label KEY=VALUE",
 		Short: "Resume a paused job, or end a bulk pause",
-		Long: `Resume a paused job, and print its next scheduled time.
+		Long: `Resume a paused job, and print its next scheduled time and the calls that the pause has held.
 
 To end a bulk pause, use the same flags as for "rota pause". This resumes only the jobs that the
 bulk pause paused. Jobs that were already paused, or that have since been paused by name, stay
@@ -125,9 +128,29 @@ paused.`,
 			if err != nil {
 				return err
 			}
-			return a.Say(cmd, job, "Resumed %s.%s", job.Key(), describe.NextTime(&job, a.Zone()))
+			resumed := fmt.Sprintf("Resumed %s.%s", job.Key(), describe.NextTime(&job, a.Zone()))
+			return a.SayLines(cmd, job, append([]string{resumed}, describeReleased(a, job.ReleasedCalls, 0)...))
 		}),
 	}
 	scope = scopeFlags(a, cmd)
 	return cmd
+}
+
+// describeReleased returns the lines that list the calls which a pause has held. more is the number of unlisted calls.
+func describeReleased(a *app.App, calls []api.HeldCall, more int) []string {
+	if len(calls) == 0 {
+		return nil
+	}
+	lines := []string{fmt.Sprintf("The pause has held %s, whose runs can now start:", render.Count(len(calls)+more, "call"))}
+	for _, call := range calls {
+		line := fmt.Sprintf("  %s  %s  %s", call.RunID, call.Job, a.FormatTime(call.At))
+		for _, name := range slices.Sorted(maps.Keys(call.Params)) {
+			line += "  " + render.Clean(name+"="+call.Params[name])
+		}
+		lines = append(lines, line)
+	}
+	if more > 0 {
+		lines = append(lines, fmt.Sprintf("  and %d more", more))
+	}
+	return lines
 }

@@ -81,6 +81,7 @@ func resumeMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.
 		return err
 	}
 	lines := []string{fmt.Sprintf("Resumed %s.", render.Count(change.Changed, "job"))}
+	lines = append(lines, describeReleased(a, change.ReleasedCalls, change.MoreReleasedCalls)...)
 	if change.Held > 0 {
 		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs -A --state paused".`, render.Count(change.Held, "job")))
 	}

@@ -1,0 +1,31 @@
+package report
+
+import "github.com/rota-scheduler/rota/fsm/model"
+
+const (
+	// refusalsShownFor is how long an explanation mentions a refused call, and maxRefusalLines is how many it mentions.
+	refusalsShownFor = 7 * model.Day
+	maxRefusalLines  = 2
+)
+
+// refusedCalls adds the latest calls to the job that have started no run.
+func (e *explanation) refusedCalls() {
+	if e.job.Row == nil {
+		return
+	}
+	shown := 0
+	for call := range e.RefusedCalls(e.job.Key) {
+		switch {
+		case call.At < max(e.job.Row.CreatedAt, e.Now.Add(-refusalsShownFor)):
+			return
+		case shown == maxRefusalLines:
+			e.detail("Earlier calls were refused too: rota events --kind call_refused")
+			return
+		case call.Subject != "":
+			e.line("A call for %s was refused at %s: %s", call.Subject, call.At.Seconds(), call.Text)
+		default:
+			e.line("A call was refused at %s: %s", call.At.Seconds(), call.Text)
+		}
+		shown++
+	}
+}
