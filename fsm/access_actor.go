@@ -9,7 +9,7 @@ import (
 )
 
 // actorKinds are the kinds by their numbers in the log. Numbers are only added.
-var actorKinds = [...]string{"", model.ActorToken, model.ActorKeyFile, model.ActorAnonymous, model.ActorOIDC}
+var actorKinds = [...]string{"", model.ActorToken, model.ActorKeyFile, model.ActorAnonymous, model.ActorOIDC, model.ActorSignature}
 
 // MaxActorText bounds each text of an actor, in bytes.
 const MaxActorText = 128

@@ -261,6 +261,7 @@ var youngerFields = map[reflect.Type][]string{
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
 		"SucceededFor", "SucceededBefore", "UncountedSince", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
 	},
+	reflect.TypeFor[model.Trigger](): {"Secret"},
 	reflect.TypeFor[model.Trouble](): {"Tasks", "SideParams"},
 
 	reflect.TypeFor[model.BackfillParams](): {"Side"},

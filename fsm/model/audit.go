@@ -23,7 +23,7 @@ type AuditRow struct {
 //
 // It is encoded in the change's log entry, between the envelope and the body.
 type Actor struct {
-	// Kind is the way in which the caller was authenticated: token, oidc, key_file or anonymous.
+	// Kind is the way in which the caller was authenticated: token, oidc, key_file, signature or anonymous.
 	Kind string `codec:"k" json:"kind"`
 	// Name is the name of the token or the person.
 	Name string `codec:"n,omitempty" json:"principal,omitempty"`
@@ -41,6 +41,8 @@ const (
 	ActorOIDC      = "oidc"
 	ActorKeyFile   = "key_file"
 	ActorAnonymous = "anonymous"
+	// ActorSignature is a webhook that has signed its call with the secret of the job's trigger.
+	ActorSignature = "signature"
 )
 
 // Unverified follows the name of an actor that has supplied the name itself.

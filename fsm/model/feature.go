@@ -452,6 +452,8 @@ const (
 	FeatureInheritedZones Feature = 11
 	// FeatureHeldCalls lets a pause hold the calls of Git services, and records refused calls in the history of the cluster.
 	FeatureHeldCalls Feature = 11
+	// FeatureSignedCalls allows a secret in a call trigger.
+	FeatureSignedCalls Feature = 11
 	// FeatureScripts allows options in a task's shell, a shell that follows the #! line, and script_references.
 	FeatureScripts Feature = 11
 	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.

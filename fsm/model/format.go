@@ -46,6 +46,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureSignedCalls, "secret in a trigger", func(s *JobSpec) bool { return s.CallSecret() != "" }},
 	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature)
 	}},

@@ -140,6 +140,9 @@ func (s *JobSpec) Secrets() []string {
 	for i := range s.Notify {
 		found = append(found, s.Notify[i].Secrets()...)
 	}
+	if name := s.CallSecret(); name != "" {
+		found = append(found, name)
+	}
 	slices.Sort(found)
 	return slices.Compact(found)
 }

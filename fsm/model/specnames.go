@@ -75,6 +75,9 @@ func (s *JobSpec) NormaliseNames() {
 	for i := range s.Schedules {
 		s.Schedules[i].Params = normalKeys(s.Schedules[i].Params)
 	}
+	for i := range s.Triggers {
+		s.Triggers[i].Secret = normalReferences(s.Triggers[i].Secret)
+	}
 	for i := range s.Notify {
 		s.Notify[i].normaliseSecrets()
 		s.Notify[i].Params = normalParams(s.Notify[i].Params)

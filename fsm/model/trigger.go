@@ -55,6 +55,8 @@ type Trigger struct {
 	Delay Duration `codec:"d,omitempty" json:"delay,omitempty"`
 	// Params lists the parameters that a call may set.
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
+	// Secret refers to a secret of the cluster, as "${secrets.NAME}". A call that is signed with it needs no token.
+	Secret string `codec:"se,omitempty" json:"secret,omitempty"`
 }
 
 // TriggerKinds returns the kinds of trigger blocks.
@@ -92,6 +94,23 @@ func (s *JobSpec) CallTrigger() *Trigger {
 		return &s.Triggers[i]
 	}
 	return nil
+}
+
+// CallSecret returns the name of the secret with which calls to the job may be signed, or "".
+func (s *JobSpec) CallSecret() string {
+	if t := s.CallTrigger(); t != nil {
+		return t.secretName()
+	}
+	return ""
+}
+
+// secretName returns "" unless Secret is exactly one reference to a secret.
+func (t *Trigger) secretName() string {
+	reference, _ := OnlyReference(t.Secret)
+	if name, ok := SecretReference(reference); ok {
+		return name
+	}
+	return ""
 }
 
 // CheckCallable rejects a job that has no call trigger. The error wraps ErrConflict.
@@ -248,11 +267,15 @@ func (v *validator) triggers(s *JobSpec) {
 		v.triggerDelay(at+" delay", t)
 		v.onlyFor(at+" path", t.Path != "" && t.Kind != TriggerPath, TriggerPath)
 		v.onlyFor(at+" params", len(t.Params) > 0 && t.Kind != TriggerCall, TriggerCall)
+		v.onlyFor(at+" secret", t.Secret != "" && t.Kind != TriggerCall, TriggerCall)
 		switch t.Kind {
 		case TriggerPath:
 			v.watchedPath(at+" path", t.Path)
 		case TriggerCall:
 			v.callParams(at+" params", s, t.Params)
+			if t.Secret != "" && v.checkName(t.secretName()) != nil {
+				v.add(at+" secret", `this must be one secret of the cluster, because viewers can read the job: store it with "rota secret put NAME", and write secret("NAME")`)
+			}
 		}
 	}
 }

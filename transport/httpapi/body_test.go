@@ -10,7 +10,6 @@ import (
 
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -22,7 +21,7 @@ func (w *world) upload(who string) (finish func() *httptest.ResponseRecorder) {
 	r.Body, r.ContentLength = body, -1
 	done := make(chan *httptest.ResponseRecorder, 1)
 	go func() { done <- w.serve(r) }()
-	if _, err := sender.Write([]byte(strings.Repeat(" ", 2*pipeline.SmallBody))); err != nil {
+	if _, err := sender.Write([]byte(strings.Repeat(" ", 2*limits.SmallBody))); err != nil {
 		w.t.Fatal(err)
 	}
 	return func() *httptest.ResponseRecorder {
@@ -38,7 +37,7 @@ func TestLargeBodiesOfOneCallerLockNobodyOut(t *testing.T) {
 	job := spec("a")
 	job.RunOverlap = "allow"
 	w.putJob(job, 0)
-	large := strings.Repeat(" ", pipeline.SmallBody) + "{}"
+	large := strings.Repeat(" ", limits.SmallBody) + "{}"
 	run := func(who, body string) *httptest.ResponseRecorder { return w.as(who, "POST", "/v1/jobs/a/run", body) }
 
 	first := w.upload("operator")
@@ -59,7 +58,7 @@ func TestRoutesWithoutABodyTakeNoSlot(t *testing.T) {
 	w.lenient = true
 	for _, route := range []string{"GET /v1/jobs", "GET /healthz", "POST /login", "POST /v1/jobs/a/pause"} {
 		method, path, _ := strings.Cut(route, " ")
-		if rec := w.as("operator", method, path, strings.Repeat(" ", 2*pipeline.SmallBody)); rec.Code == http.StatusServiceUnavailable {
+		if rec := w.as("operator", method, path, strings.Repeat(" ", 2*limits.SmallBody)); rec.Code == http.StatusServiceUnavailable {
 			t.Errorf("%s has waited for a slot", route)
 		}
 	}

@@ -72,6 +72,8 @@ type Config struct {
 	// CallRefused is called when a call to a job is refused although the caller has, or had, the right to it. token is
 	// nil if the caller has used none. The field may be nil.
 	CallRefused func(token *model.Token, job model.JobKey, status int)
+	// OpenSecret returns the value of a secret, with which the signature of a call is verified. It may be nil.
+	OpenSecret func(v *fsm.View, namespace, name string) (string, error)
 	// Security is about the key file; nil: there is none.
 	Security security.Security
 	// Advice returns what an operator should do about the cluster, for answers to people; empty:

@@ -12,7 +12,7 @@ import (
 
 // Sets of values that several fields or parameters share.
 var (
-	actorKinds   = []string{model.ActorToken, model.ActorOIDC, model.ActorKeyFile, model.ActorAnonymous}
+	actorKinds   = []string{model.ActorToken, model.ActorOIDC, model.ActorKeyFile, model.ActorAnonymous, model.ActorSignature}
 	clockShifts  = []string{"gap", "fold"}
 	healthChecks = append(api.OptionalChecks(), api.CheckLeader)
 	languages    = []string{model.LanguageEnglish, model.LanguageChinese}

@@ -67,7 +67,7 @@ func (a *API) wire() {
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Version: cfg.Version.Version, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
-		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
+		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused, OpenSecret: cfg.OpenSecret,
 		Lookup: &lookup.Reader{Monitor: cfg.Monitor, Attempts: cfg.Attempts, Archive: cfg.Archive},
 	})
 	a.pipeline = p

@@ -66,7 +66,7 @@ func (a *Agent) handler() http.Handler {
 			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process(), Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
 			Copied: func(h transport.Hello) bool { return a.incarnations.Elsewhere(h.Node, h.Process) },
 		}),
-		Internal: a.nodes.handler(a.autoBackup), CallRefused: a.tokenRefusals().Call, Logger: a.logger,
+		Internal: a.nodes.handler(a.autoBackup), CallRefused: a.tokenRefusals().Call, OpenSecret: a.security.OpenSecret, Logger: a.logger,
 	})
 	return link.OnlyTLS(a.web.api.Refuse, transport.OnlyFor(link, a.self.ID, a.identity.ClusterID, misdirected(a.logger), a.web.api))
 }

@@ -22,7 +22,7 @@ var secretTexts = model.TaskAttributes(model.TakesSecrets)
 
 const secretNotAllowed = "Secret not allowed"
 
-var whereSecretsStand = fmt.Sprintf("A secret can be used in a task (%s), a notify block (%s), a receiver (%s), and as the token of an executor_app. ",
+var whereSecretsStand = fmt.Sprintf("A secret can be used in a task (%s), a notify block (%s), a receiver (%s), as the secret of a call trigger, and as the token of an executor_app. ",
 	strings.Join(secretTexts, ", "), strings.Join(model.NotifySecretAttributes(), ", "), strings.Join(model.ReceiverSecretAttributes(), ", ")) +
 	"Other users could read it anywhere else, such as in the process list. Put the secret into env, and have the program read the variable."
 

@@ -206,6 +206,7 @@ job "controls" {
     params = { mode = "$${full}" }
   }
   trigger "repeat" { delay = "2d" }
+  trigger "call" { secret = secret("hook") }
   task "each" {
     driver = "job"
     job    = "steps"

@@ -62,7 +62,7 @@ func (a *Guard) hasAccess(v *fsm.View, c *Caller) (expires model.Time, err error
 		}
 		return s.Ref.ExpiresAt, cmp.Or(err, s.check(v, c.Name, a.Clock())) // no session outlasts its token
 	}
-	if c.token != nil {
+	if c.UsedToken() != nil {
 		return a.tokenAccess(v, c)
 	}
 	if !c.credential && a.Access.Keyed() && (v.Settings().Secured || a.Access.Required()) {

@@ -29,6 +29,8 @@ type Config struct {
 	// Replayed returns nil once the store holds everything that was committed before this process
 	// started. Until then the store may hold tokens that have since been revoked.
 	Replayed func(context.Context) error
+	// OpenSecret returns the value of a secret. It may be nil.
+	OpenSecret func(v *fsm.View, namespace, name string) (string, error)
 	SignIn
 }
 

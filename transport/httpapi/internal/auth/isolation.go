@@ -21,8 +21,13 @@ func (c *Caller) View(v *fsm.View) *fsm.View {
 	return v.Within(c.Scope())
 }
 
-// UsedToken returns the token that gives the caller its rights, or nil.
-func (c *Caller) UsedToken() *model.Token { return c.token }
+// UsedToken returns the token that gives the caller its rights, or nil. A signed call has none.
+func (c *Caller) UsedToken() *model.Token {
+	if c.Kind == model.ActorSignature {
+		return nil
+	}
+	return c.token
+}
 
 // HasCredential reports whether the caller has presented a valid credential.
 func (c *Caller) HasCredential() bool { return c.credential }

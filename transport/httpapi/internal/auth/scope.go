@@ -142,6 +142,9 @@ func (c *Caller) Subject() string {
 	if c.Kind == model.ActorOIDC {
 		return "user " + c.Name
 	}
+	if c.Kind == model.ActorSignature {
+		return c.Name
+	}
 	return "token " + c.Name
 }
 

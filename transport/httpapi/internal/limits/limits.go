@@ -9,6 +9,9 @@ import (
 // ReadStall is how long a client may take no further piece of an answer.
 const ReadStall = 30 * time.Second
 
+// SmallBody is the size in bytes up to which a body needs no slot.
+const SmallBody = 64 << 10
+
 // Limits holds the limits of one API server. Only tests change the values of [Default].
 type Limits struct {
 	Blocked, Events, Logs Slots
@@ -19,6 +22,7 @@ type Limits struct {
 	Compressors           Slots         // responses that are being compressed
 	Strangers             Slots         // requests with a token that is not here yet
 	Bodies                *Queue        // requests with a large body
+	Unverified            *Queue        // large bodies of calls whose signature is not verified yet
 	Parsers               *Queue        // job files that are being parsed or imported
 	Queued                time.Duration // for which a request waits for one of those slots
 	Pace                  time.Duration // between answers to a blocked read that cannot be dated
@@ -35,7 +39,7 @@ func Default() *Limits {
 	return &Limits{
 		Blocked: NewSlots(2048), Events: NewSlots(256), Logs: NewSlots(256), Requests: NewSlots(1024), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
 		Compressors: NewSlots(8), Strangers: NewSlots(64),
-		Bodies: NewQueue(2, 1), Parsers: NewQueue(4, 2), Queued: 20 * time.Second,
+		Bodies: NewQueue(2, 1), Unverified: NewQueue(8, 2), Parsers: NewQueue(4, 2), Queued: 20 * time.Second,
 		Pace: 100 * time.Millisecond, Recheck: time.Second,
 		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,
 		Propose: 10 * time.Second, Release: 30 * time.Second, Stall: ReadStall,

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -19,7 +20,7 @@ import (
 // token. It counts and logs the refusals, including those of h.
 func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		admitted, err := a.Guard.Admit(r, need)
+		admitted, err := a.admit(w, r, need)
 		if r = cmp.Or(admitted, r); err == nil {
 			err = a.serveWithinLimits(w, r, h)
 			a.noteRefusedCall(r, need, auth.CallerOf(r), err)
@@ -34,6 +35,13 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 		}
 		return err
 	}
+}
+
+func (a *Pipeline) admit(w http.ResponseWriter, r *http.Request, need auth.Role) (*http.Request, error) {
+	if need == auth.Callers && a.Guard.IsSigned(r) {
+		return a.Guard.AdmitSigned(w, r)
+	}
+	return a.Guard.Admit(r, need)
 }
 
 // noteRefusedCall reports the refusal of a call to a job, if the caller has or had the right to that job.
@@ -59,13 +67,13 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 	if a.forwarded(r) { // the first node has applied the limits
 		return h(w, r)
 	}
-	if token := caller.UsedToken(); token != nil {
-		if a.cfg.TokenUsed != nil {
-			a.cfg.TokenUsed(token)
-		}
-		if perSecond := a.rateOf(caller); perSecond > 0 && !a.rates.Allow(token.Name, perSecond, time.Now()) {
-			return fmt.Errorf("%w: %s is limited to %d per second on each node", respond.ErrRate, caller.Subject(), perSecond)
-		}
+	token := caller.UsedToken()
+	if token != nil && a.cfg.TokenUsed != nil {
+		a.cfg.TokenUsed(token)
+	}
+	token = cmp.Or(token, &model.Token{Name: caller.Name})
+	if perSecond := a.rateOf(caller, token); perSecond > 0 && !a.rates.Allow(token.Name, perSecond, time.Now()) {
+		return fmt.Errorf("%w: %s is limited to %d per second on each node", respond.ErrRate, caller.Subject(), perSecond)
 	}
 	if !caller.Limited() {
 		return h(w, r)
@@ -84,12 +92,12 @@ func (a *Pipeline) forwarded(r *http.Request) bool {
 	return transport.FromNode(r) || !a.Guard.Access.Required() && r.Header.Get(transport.ForwardedHeader) != ""
 }
 
-// rateOf returns the requests per second that a caller with a token may send, or 0 if there is no limit.
-func (a *Pipeline) rateOf(caller *auth.Caller) int {
+// rateOf returns the requests per second that a caller may send, or 0 if there is no limit.
+func (a *Pipeline) rateOf(caller *auth.Caller, token *model.Token) int {
 	if !caller.Limited() {
-		return caller.UsedToken().Rate
+		return token.Rate
 	}
-	return cmp.Or(caller.UsedToken().Rate, a.Store.Settings().TokenRate)
+	return cmp.Or(token.Rate, a.Store.Settings().TokenRate)
 }
 
 // Take takes one of the slots for a request. A caller that is not an admin gets only a share of them.

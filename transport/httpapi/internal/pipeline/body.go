@@ -11,21 +11,18 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// SmallBody is the size in bytes up to which a body needs no slot.
-const SmallBody = 64 << 10
-
 // LimitBodies makes an admitted request with a large body wait for a slot before that body is read.
 func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		size := r.ContentLength
 		if size < 0 { // the client has not announced it
-			head, err := io.ReadAll(io.LimitReader(r.Body, SmallBody+1))
+			head, err := io.ReadAll(io.LimitReader(r.Body, limits.SmallBody+1))
 			if err != nil {
 				return decode.BodyError(err)
 			}
 			size, r = int64(len(head)), withHead(r, head)
 		}
-		if size <= SmallBody {
+		if size <= limits.SmallBody {
 			return h(w, r)
 		}
 		release, err := a.awaitSlot(r, a.Limits.Bodies)
@@ -43,7 +40,7 @@ func OnlySmallBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if r.ContentLength != 0 {
 			limited := *r
-			limited.Body = http.MaxBytesReader(w, r.Body, SmallBody)
+			limited.Body = http.MaxBytesReader(w, r.Body, limits.SmallBody)
 			r = &limited
 		}
 		return h(w, r)

@@ -57,6 +57,8 @@ type Config struct {
 	Origins []string
 	SignIn  auth.SignIn
 
+	OpenSecret func(v *fsm.View, namespace, name string) (string, error)
+
 	TokenUsed   func(*model.Token)
 	CallRefused func(token *model.Token, job model.JobKey, status int)
 
@@ -98,7 +100,7 @@ func New(cfg Config) *Pipeline {
 	a.encoder.Busy = cfg.Limits.Compressors
 	a.Guard = auth.NewGuard(auth.Config{
 		Access: cfg.Access, Origins: cfg.Origins, Store: cfg.Store, Clock: cfg.Clock, Logger: cfg.Logger, NodeName: cfg.NodeName,
-		Limits: cfg.Limits, Replayed: a.Replayed, SignIn: cfg.SignIn,
+		Limits: cfg.Limits, Replayed: a.Replayed, SignIn: cfg.SignIn, OpenSecret: cfg.OpenSecret,
 	})
 	return a
 }
