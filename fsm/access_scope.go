@@ -84,6 +84,11 @@ func (v *View) withinScope(row any) any {
 		namespace = run.Namespace
 	case *model.Receiver:
 		namespace = row.Spec.Namespace
+	case *model.Notification:
+		if !v.Scope().Has(row.ReceiverKey().Namespace) {
+			return nil
+		}
+		namespace = row.Namespace
 	case *model.Silence:
 		if namespace = row.Namespace; row.Node != "" || namespace == model.AllNamespaces {
 			return row

@@ -136,6 +136,9 @@ func (v *View) CheckSecretUsers(namespace, name string, users []string) error {
 		if r.Spec.IsHeartbeat() {
 			return errors.New("the cluster's heartbeat uses it")
 		}
+		if r.Spec.AllNamespaces {
+			return fmt.Errorf("receiver %s uses it, and covers all namespaces", r.Spec.Name)
+		}
 		if err := r.Spec.CheckUsers(users); err != nil {
 			return err
 		}

@@ -19,7 +19,7 @@ func (v *View) subscribers(key model.JobKey, event string) (receivers []*model.R
 	if v.notifyStats().Receivers == 0 {
 		return nil, nil
 	}
-	for r := range v.receiversOf(key.Namespace) {
+	for r := range v.ReceiversCovering(key.Namespace) {
 		if spec == nil {
 			if spec = v.currentSpec(key); spec == nil {
 				return nil, nil
@@ -66,7 +66,7 @@ func notifyReceivers(c *change, e *model.Event) {
 		} else if silence := suppress(c, r.Spec.Kind, e, e.OccurredAt); silence == nil {
 			queueFor(c, r.Spec.Key(), &model.Notification{Event: *e})
 		} else if isRunWarning(r.Spec.Kind, e) {
-			holdWarning(c, r.Spec.Name, e, silence.ID)
+			holdWarning(c, r.Spec.Key().NameIn(e.Namespace), e, silence.ID)
 		}
 	}
 }
@@ -90,14 +90,14 @@ func (v *View) hidesProblem(r *model.Receiver, success *model.Event) bool {
 	if !v.supports(model.FeatureNewerSuccess) {
 		return false
 	}
-	open := scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Job(success.JobKey()), r.Spec.Name))
+	open := scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Job(success.JobKey()), r.Spec.Key().NameIn(success.Namespace)))
 	return First(open) != nil || v.isStale(v.Run(success.RunID))
 }
 
 // raiseAlert opens or renews the alert of an event, and queues the event unless a silence or the receiver's repeat
 // interval holds it back.
 func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
-	a := &model.Alert{Event: *e, Receiver: r.Name, Since: e.OccurredAt, For: c.recencyOfProblem(e), Unannounced: true}
+	a := &model.Alert{Event: *e, Receiver: r.Key().NameIn(e.Namespace), Since: e.OccurredAt, For: c.recencyOfProblem(e), Unannounced: true}
 	a.Tail = nil
 	old := get[model.Alert](&c.View, tableAlerts, alertKey(a))
 	if old != nil {
@@ -171,10 +171,14 @@ func chooseIncident(c *change, r *model.Receiver, a *model.Alert, at model.Time)
 		r.Burst = model.Burst{Since: at}
 	}
 	if r.Burst.Alerts++; r.Burst.Alerts <= model.BurstIncidents && r.Open < MaxOpenAlerts {
-		if a.Group != nil {
-			return model.IncidentOf(a.Name, a.Job+"/"+a.Group.ID)
+		job := a.Job
+		if a.Namespace != r.Spec.Namespace {
+			job = a.Namespace + ":" + job // a slash would be ambiguous with the one before a group
 		}
-		return model.IncidentOf(a.Name, a.Job)
+		if a.Group != nil {
+			return model.IncidentOf(a.Name, job+"/"+a.Group.ID)
+		}
+		return model.IncidentOf(a.Name, job)
 	}
 	if r.Burst.Incident == "" {
 		r.Burst.Incident = model.IncidentOf("burst", strconv.FormatUint(c.notifyStats().Seq+1, 10))
@@ -287,7 +291,7 @@ func noteConditions(c *change, cleared, raised []model.Condition, at model.Time)
 		}
 		for i := range raised {
 			if cond := &raised[i]; c.Unannounced(c.Receiver(key), cond) {
-				raiseAlert(c, &r.Spec, new(ConditionEvent(key.Namespace, c.conditionFor(key.Namespace, cond), at)))
+				raiseAlert(c, &r.Spec, new(ConditionEvent(namespaceOfAlert(key, cond), c.conditionFor(key.Namespace, cond), at)))
 			}
 		}
 		c.chargeReads(readsPerWrite)
@@ -312,7 +316,7 @@ func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at 
 		wanted = r.Gets(spec, model.EventRecovered)
 	}
 	if len(resolved) > 0 && (kind.Incidents || wanted) {
-		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(r.Namespace, &ended, at, resolved...)})
+		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(a.Namespace, &ended, at, resolved...)})
 	}
 }
 
@@ -368,11 +372,19 @@ func notifyOutage(c *change, o *model.Outage) {
 
 // ConditionAlert returns a receiver's alert of a condition, or nil.
 func (v *View) ConditionAlert(receiver model.JobKey, cond *model.Condition) *model.Alert {
-	e := model.Event{Namespace: receiver.Namespace, Name: cond.Event, Subject: cond.Subject, Problem: cond.Problem}
-	return get[model.Alert](v, tableAlerts, alertKey(&model.Alert{Event: e, Receiver: receiver.Name}))
+	e := model.Event{Namespace: namespaceOfAlert(receiver, cond), Name: cond.Event, Subject: cond.Subject, Problem: cond.Problem}
+	return get[model.Alert](v, tableAlerts, alertKey(&model.Alert{Event: e, Receiver: receiver.NameIn(e.Namespace)}))
 }
 
-// ConditionAlerts yields a receiver's alerts of conditions.
+// namespaceOfAlert returns the namespace of a condition's problem, or that of the receiver for a problem of the cluster.
+func namespaceOfAlert(receiver model.JobKey, cond *model.Condition) string {
+	if p := cond.Problem; p != nil && p.Namespace != "" && p.Namespace != model.AllNamespaces {
+		return p.Namespace
+	}
+	return receiver.Namespace
+}
+
+// ConditionAlerts yields a receiver's alerts about the conditions of the cluster and of its own namespace.
 func (v *View) ConditionAlerts(receiver model.JobKey) iter.Seq[*model.Alert] {
 	return scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Texts(receiver.Namespace, "", 0), receiver.Name))
 }

@@ -25,7 +25,7 @@ const (
 // queueFor puts a notification at the end of a receiver's queue.
 func queueFor(c *change, key model.JobKey, n *model.Notification) {
 	r := c.Receiver(key)
-	n.Receiver, n.Kind, n.To = key.Name, r.Spec.Kind, r.Spec.Destination()
+	n.Receiver, n.Kind, n.To = key.NameIn(n.Namespace), r.Spec.Kind, r.Spec.Destination()
 	n.Status, n.NextAt = model.NotificationPending, n.OccurredAt
 	grouped := r.Spec.Window() > 0
 	if grouped || model.ReceiverKindOf(r.Spec.Kind).Latest {
@@ -222,5 +222,6 @@ func (v *View) NotificationsFor(receiver model.JobKey) iter.Seq[*model.Notificat
 
 // laneKey is the same for the notifications of one receiver that concern the same job and group, or the same subject.
 func laneKey(n *model.Notification) []byte {
-	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(n.ReceiverKey()), n.Job), n.Subject), n.GroupID())
+	receiver := n.ReceiverKey()
+	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(receiver), n.JobKey().NameIn(receiver.Namespace)), n.Subject), n.GroupID())
 }

@@ -154,6 +154,20 @@ func (v *View) receiversOf(namespace string) iter.Seq[*model.Receiver] {
 	return scan[model.Receiver](v, tableReceivers, indexID, rowkey.Text(namespace))
 }
 
+// ReceiversCovering yields the receivers that are responsible for the jobs of a namespace, including the heartbeat if
+// that is the default namespace.
+func (v *View) ReceiversCovering(namespace string) iter.Seq[*model.Receiver] {
+	return func(yield func(*model.Receiver) bool) {
+		for _, home := range slices.Compact([]string{namespace, model.DefaultNamespace}) {
+			for r := range v.receiversOf(home) {
+				if r.Spec.Covers(namespace) && !yield(r) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // ReceiversWithSecret returns the names of the receivers that refer to a secret.
 func (v *View) ReceiversWithSecret(namespace, name string) (names []string) {
 	for r := range v.receiversOf(namespace) {

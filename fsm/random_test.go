@@ -354,7 +354,7 @@ func (a *author) stranger(v *View) (model.Opcode, any) {
 		if a.strange/4%2 == 1 && v.Settings().Supports(model.FeatureSealedValues) {
 			return model.OpSetValueKeys, SetValueKeys{[]model.ValueKey{{ID: fmt.Sprint(a.strange), Sealed: []byte("sealed")}}, v.Settings().ValueKeys}
 		}
-		if job := First(v.Jobs()); job != nil && a.strange/8%2 == 1 && v.Settings().Supports(model.FeatureHeldCalls) {
+		if job := First(v.Jobs(model.JobKey{})); job != nil && a.strange/8%2 == 1 && v.Settings().Supports(model.FeatureHeldCalls) {
 			return model.OpNoteRefusedCall, NoteRefusedCall{At: a.now, Job: job.Key(), Reason: "the job is paused"}
 		}
 		return model.OpCheckState, CheckState{}

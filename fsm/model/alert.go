@@ -80,8 +80,10 @@ func IsProblem(event string) bool {
 // Alert is an open problem that concerns a receiver. The alert of a job is resolved by a success that is at least as
 // new, and an alert of the cluster is resolved when its condition ends.
 type Alert struct {
-	// Event is the latest event of this alert, without output. Its namespace is that of the receiver.
-	Event    `codec:"ev"`
+	// Event is the latest event of this alert, without output. For a problem of the cluster, its namespace is that of the
+	// receiver.
+	Event `codec:"ev"`
+	// Receiver is the receiver's name in the event's namespace; see [JobKey.NameIn].
 	Receiver string `codec:"r"`
 	// Since is when the first event of this alert occurred.
 	Since Time `codec:"s"`
@@ -104,7 +106,7 @@ type Alert struct {
 func (a *Alert) LastNotified() Time { return cmp.Or(a.NotifiedAt, a.Since) }
 
 // ReceiverKey returns the name of the alert's receiver.
-func (a *Alert) ReceiverKey() JobKey { return JobKey{a.Namespace, a.Receiver} }
+func (a *Alert) ReceiverKey() JobKey { return KeyIn(a.Namespace, a.Receiver) }
 
 // Resolved is an alert that has ended.
 type Resolved struct {

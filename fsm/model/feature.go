@@ -454,6 +454,8 @@ const (
 	FeatureHeldCalls Feature = 11
 	// FeatureSignedCalls allows a secret in a call trigger.
 	FeatureSignedCalls Feature = 11
+	// FeatureClusterReceivers allows all_namespaces in a receiver.
+	FeatureClusterReceivers Feature = 11
 	// FeatureScripts allows options in a task's shell, a shell that follows the #! line, and script_references.
 	FeatureScripts Feature = 11
 	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.

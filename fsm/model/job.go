@@ -102,6 +102,23 @@ func (k JobKey) String() string {
 	return k.Namespace + "/" + k.Name
 }
 
+// NameIn returns how an object of the given namespace refers to this one: by its name, or as "namespace/name" if the
+// namespaces differ.
+func (k JobKey) NameIn(namespace string) string {
+	if k.Namespace == namespace {
+		return k.Name
+	}
+	return k.Namespace + "/" + k.Name
+}
+
+// KeyIn is the inverse of [JobKey.NameIn].
+func KeyIn(namespace, reference string) JobKey {
+	if other, name, found := strings.Cut(reference, "/"); found {
+		return JobKey{other, name}
+	}
+	return JobKey{namespace, reference}
+}
+
 // DefaultNamespace is the namespace of jobs that do not specify one.
 const DefaultNamespace = "default"
 

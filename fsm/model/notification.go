@@ -39,7 +39,7 @@ type Notification struct {
 	LastError string `codec:"le,omitempty" json:"last_error,omitempty"`
 	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
-	// Receiver is the name of the receiver in the notification's namespace. It is omitted if the notification is for a
+	// Receiver is the name of the receiver, as namespace/name if it is in another namespace. It is omitted for a
 	// notify block.
 	//
 	// A notification for a receiver has no Target and no Block.
@@ -70,7 +70,7 @@ const (
 const GiveUpAfter = Day
 
 // ReceiverKey returns the name of the notification's receiver.
-func (n *Notification) ReceiverKey() JobKey { return JobKey{n.Namespace, n.Receiver} }
+func (n *Notification) ReceiverKey() JobKey { return KeyIn(n.Namespace, n.Receiver) }
 
 // Event describes something that happened to a job or to the cluster, for use in notifications.
 type Event struct {

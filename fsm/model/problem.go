@@ -73,6 +73,7 @@ const (
 	ProblemUnscheduledWait     = "unscheduled_wait"
 	ProblemSuccessesDropped    = "successes_dropped"
 	ProblemNeverDue            = "never_due"
+	ProblemNoReceiver          = "no_receiver"
 )
 
 // problemKind describes how the leader reports a kind of problem. Apply does not read it.
@@ -101,7 +102,7 @@ var problemKinds = func() map[string]problemKind {
 		ProblemCalendarEnds: {}, ProblemNoApp: {}, ProblemNoSecret: {}, ProblemNoNode: {}, ProblemPoolTooSmall: {},
 		ProblemQuotaTooSmall: {}, ProblemBrokenLink: {}, ProblemUpstreamIdle: {}, ProblemUpstreamUnscheduled: {},
 		ProblemUnscheduledWait: {}, ProblemNeverDue: {}, ProblemNodeOutOfService: {}, ProblemNodeFailing: {},
-		ProblemSuccessesDropped: {},
+		ProblemSuccessesDropped: {}, ProblemNoReceiver: {},
 	}
 }()
 

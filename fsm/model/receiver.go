@@ -21,6 +21,9 @@ type ReceiverSpec struct {
 	// On lists the events that the receiver gets unless a job changes them. If a request omits it, the default events of
 	// the kind apply. An empty list means no events.
 	On []string `codec:"o,omitempty" json:"on,omitzero"`
+	// AllNamespaces makes the receiver get the events of the jobs of all namespaces. It must then be in the default
+	// namespace, and only admins can change it or its secrets.
+	AllNamespaces bool `codec:"an,omitempty" json:"all_namespaces,omitempty"`
 	// AfterFailures is the number of consecutive failed runs of a job after which the event failure is sent. Defaults to
 	// 1.
 	AfterFailures int `codec:"af,omitempty" json:"after_failures,omitempty"`
@@ -189,6 +192,14 @@ func (r *ReceiverSpec) Key() JobKey { return JobKey{r.Namespace, r.Name} }
 // IsHeartbeat reports whether this is the cluster's heartbeat.
 func (r *ReceiverSpec) IsHeartbeat() bool { return r.Every != 0 }
 
+// Covers reports whether the receiver is responsible for the jobs of a namespace.
+func (r *ReceiverSpec) Covers(namespace string) bool {
+	return r.AllNamespaces || r.Namespace == namespace
+}
+
+// ServesCluster reports whether the receiver belongs to the whole cluster, so that only admins may change it.
+func (r *ReceiverSpec) ServesCluster() bool { return r.AllNamespaces || r.IsHeartbeat() }
+
 // Limit returns the timeout of one try.
 func (r *ReceiverSpec) Limit() Duration { return cmp.Or(r.Timeout, DefaultNotifyTimeout) }
 
@@ -258,8 +269,11 @@ func (r *ReceiverSpec) mapTexts(f func(field, text string) (string, error)) (*Re
 	return &out, m.err
 }
 
-// checkReceiverOptions refuses the attributes that need FeatureReceiverOptions in a cluster that lacks it.
+// checkReceiverOptions refuses the attributes that need a feature which the cluster lacks.
 func (s *Settings) checkReceiverOptions(r *ReceiverSpec) error {
+	if err := s.CheckFeature(FeatureClusterReceivers); err != nil && r.AllNamespaces {
+		return fmt.Errorf("receiver %s cannot use all_namespaces: %w", r.Key(), err)
+	}
 	if err := s.CheckFeature(FeatureReceiverOptions); err != nil && (r.RepeatInterval != 0 || r.Language != "" || r.Timezone != "") {
 		return fmt.Errorf("receiver %s cannot use repeat_interval, language or timezone: %w", r.Key(), err)
 	}

@@ -30,10 +30,10 @@ func (s *JobSpec) namesEvent(event string) bool {
 	})
 }
 
-// subscription returns the job's block for a receiver; an empty one if it has none.
-func (s *JobSpec) subscription(receiver string) Subscription {
+// subscription returns the job's block for a receiver, or an empty one. A job has none for a receiver of another namespace.
+func (s *JobSpec) subscription(r *ReceiverSpec) Subscription {
 	for _, sub := range s.Receivers {
-		if sub.Name == receiver {
+		if sub.Name == r.Name && s.Namespace == r.Namespace {
 			return sub
 		}
 	}
@@ -42,7 +42,7 @@ func (s *JobSpec) subscription(receiver string) Subscription {
 
 // Gets reports whether the receiver subscribes to an event of a job.
 func (r *ReceiverSpec) Gets(job *JobSpec, event string) bool {
-	sub := job.subscription(r.Name)
+	sub := job.subscription(r)
 	muted := slices.Contains(sub.Mute, event) || slices.Contains(sub.Mute, MuteAll)
 	wanted := slices.Contains(sub.Add, event) || !muted && r.wants(event)
 	return wanted && !r.IsHeartbeat() && ReceiverKindOf(r.Kind).Takes(event)
@@ -65,14 +65,14 @@ func (r *ReceiverSpec) HasDefaultEvents() bool {
 
 // FailuresFor returns how many consecutive runs of a job must fail before the receiver is notified.
 func (r *ReceiverSpec) FailuresFor(job *JobSpec) int {
-	return cmp.Or(job.subscription(r.Name).AfterFailures, r.AfterFailures, 1)
+	return cmp.Or(job.subscription(r).AfterFailures, r.AfterFailures, 1)
 }
 
 // Watches reports whether the receiver is notified of a condition without a job. A failing receiver is reported to the
 // other receivers of its namespace and to those of the default namespace.
 func (r *ReceiverSpec) Watches(c *Condition) bool {
 	if p := c.Problem; p != nil {
-		concerned := p.Namespace == "" || p.Namespace == r.Namespace || p.Namespace == AllNamespaces && r.Namespace == DefaultNamespace
+		concerned := p.Namespace == "" || r.Covers(p.Namespace) || p.Namespace == AllNamespaces && r.Namespace == DefaultNamespace
 		return concerned && r.Gets(&JobSpec{}, c.Event)
 	}
 	if c.Event == EventReceiverFailing {

@@ -33,7 +33,7 @@ func (r *ReceiverSpec) Complete(namespace string) {
 // the heartbeat accepts.
 func (k *ReceiverKind) Attributes(heartbeat bool) []string {
 	if !heartbeat {
-		common := []string{"on", "after_failures", "timeout", "link", "no_output", "namespace", "language", "timezone"}
+		common := []string{"on", "after_failures", "timeout", "link", "no_output", "namespace", "all_namespaces", "language", "timezone"}
 		if !k.Incidents && !k.Latest { // those services send their own reminders
 			common = append(common, "repeat_interval")
 		}
@@ -97,6 +97,8 @@ func (v *validator) receiver(r *ReceiverSpec) bool {
 		return false
 	case r.IsHeartbeat() && !own:
 		v.add("every", "is for the cluster's heartbeat, which has the name %q and the namespace %q", HeartbeatName, DefaultNamespace)
+	case r.AllNamespaces && r.Namespace != DefaultNamespace:
+		v.add("all_namespaces", "a receiver for all namespaces must be in the namespace %[1]q: set namespace = %[1]q", DefaultNamespace)
 	case !r.IsHeartbeat() && r.Name == HeartbeatName:
 		v.add("name", "%q is the name of the cluster's heartbeat: choose another", r.Name)
 	}

@@ -145,7 +145,9 @@ func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Recei
 // beginEach starts a message for the oldest notification of each lane, those first that have been due longest: the
 // retries of messages that are refused take turns with new ones.
 func (d *dispatcher) beginEach(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
-	laneOf := func(n *model.Notification) lane { return lane{n.ReceiverKey(), n.Job, n.Subject} }
+	laneOf := func(n *model.Notification) lane {
+		return lane{n.ReceiverKey(), n.JobKey().NameIn(r.Spec.Namespace), n.Subject}
+	}
 	var heads []*model.Notification
 	seen := map[lane]bool{}
 	for n := range v.NotificationsFor(r.Spec.Key()) {

@@ -46,7 +46,7 @@ func (r *report) address(cond *model.Condition, to *model.Receiver, jobs []strin
 	if len(jobs) == 0 {
 		return r.Unannounced(to, cond)
 	}
-	mayWatch := to.Spec.Namespace == cond.Namespace && (to.Jobs > 0 || to.Spec.Watches(cond))
+	mayWatch := to.Spec.Covers(cond.Namespace) && (to.Jobs > 0 || to.Spec.Watches(cond))
 	if !mayWatch || r.ConditionAlert(to.Spec.Key(), cond) != nil {
 		return false
 	}
@@ -70,8 +70,12 @@ func (r *report) reported(yield func(*model.Condition) bool) {
 		}
 	}
 	for _, receiver := range r.receivers {
-		for a := range r.ConditionAlerts(receiver.Spec.Key()) {
-			if !yield(a.Condition()) {
+		alerts := r.ConditionAlerts
+		if receiver.Spec.AllNamespaces {
+			alerts = r.AlertsOf
+		}
+		for a := range alerts(receiver.Spec.Key()) {
+			if a.IsCondition() && !yield(a.Condition()) {
 				return
 			}
 		}

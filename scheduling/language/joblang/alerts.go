@@ -52,6 +52,7 @@ func commonReceiverAttributes() []*Entry {
 		attr("link", String, `"https://rota.example.com"`, "The address of the web UI in messages.").byDefault("the sending node"),
 		attr("no_output", Bool, `true`, "Omits the job's last lines of output.").byDefault("false"),
 		namespaceAttribute(),
+		attr("all_namespaces", Bool, `true`, "If true, the receiver gets the events of all namespaces, and only an admin can change it.").byDefault("false"),
 		block("quiet", `from = "22:00"; to = "07:00"`, "", "A period of the day in which messages are held back.",
 			attr("from", String, `"22:00"`, "The time of day at which the period begins.").enforce(),
 			attr("to", String, `"07:00"`, "The time of day at which it ends. A time before from is on the next day.").enforce(),

@@ -59,6 +59,7 @@ func (p *printer) receiver(r *model.ReceiverSpec) {
 			p.Set("on", "[]") // a missing list would mean the default events
 		}
 	}
+	p.Flag("all_namespaces", r.AllNamespaces)
 	p.List("on", r.On)
 	p.duration("every", r.Every)
 	p.destination(r)

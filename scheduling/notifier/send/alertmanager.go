@@ -109,6 +109,7 @@ func (t *try) labelsOf(e *model.Event, event string) map[string]string {
 	labels["alertname"], labels["namespace"] = alertName(event), t.spec.Namespace
 	switch {
 	case e.Problem != nil:
+		labels["namespace"] = e.Namespace
 		labels["rota_problem"], labels["rota_subject"], labels["rota_job"], labels["node"] = e.Problem.Kind, e.Subject, e.Job, e.Problem.Node
 	case e.Job != "":
 		labels["namespace"], labels["rota_job"] = e.Namespace, e.Job

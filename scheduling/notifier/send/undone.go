@@ -31,8 +31,7 @@ func (l locale) describeUndone(u *model.Undone) string {
 // fixLabel introduces the command that makes up undone work.
 const fixLabel = "To make it up"
 
-// fixOfAll returns one command for the undone times of all entries, or "" if there are none. The entries of a message
-// belong to one namespace.
+// fixOfAll returns one command for the undone times of all entries, or "" if there are none.
 func fixOfAll(entries []*entry) string {
 	undone := slices.DeleteFunc(slices.Clone(entries), func(en *entry) bool { return !en.latest.Undone.NeedsRequest() })
 	if len(undone) == 0 {
@@ -45,6 +44,9 @@ func fixOfAll(entries []*entry) string {
 		jobs = append(jobs, en.latest.Job)
 	}
 	var selection []string
+	if slices.ContainsFunc(undone, func(en *entry) bool { return en.latest.Namespace != first.Namespace }) {
+		return all.Command("--namespace '*'")
+	}
 	if len(slices.Compact(jobs)) == 1 {
 		selection = append(selection, first.Job)
 	}

@@ -42,6 +42,7 @@ func (h *Health) checkNeeds() api.Finding {
 			})
 		}
 	}
+	h.addUncovered(c)
 	return c.finding(h.text("no job lacks a secret, a node, a pool or another job"))
 }
 

@@ -49,7 +49,8 @@ receiver "alertmanager" "am" {
 }
 
 receiver "pagerduty" "pd" {
-  routing_key = "hunter2"
+  all_namespaces = true
+  routing_key    = "hunter2"
 }
 
 receiver "feishu" "chat" {

@@ -68,7 +68,7 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 // jobs reaches it only for a dry run, and needs only the right to read.
 func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) {
 	v, caller := a.Store.Read(), auth.CallerOf(r)
-	readOnly, authorize := !caller.IsApplier(), caller.MayDeclare
+	readOnly, authorize := !caller.IsApplier(), func(put *api.PutJobs) error { return caller.MayDeclare(v, put) }
 	if readOnly {
 		authorize = caller.MayPlan
 	}

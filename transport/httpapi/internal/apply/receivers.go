@@ -2,6 +2,7 @@ package apply
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -39,21 +40,24 @@ func receiverWarnings(v *fsm.View, specs []model.ReceiverSpec) (warnings []strin
 // unwatched names the namespaces that get a new job and have no receiver, in a cluster that has some: their owner
 // may believe that those hear of all jobs.
 func unwatched(v *fsm.View, put *api.PutJobs, results []model.PutResult) (warnings []string) {
-	watched := map[string]bool{}
-	for r := range v.Receivers() {
-		if !r.Spec.IsHeartbeat() {
-			watched[r.Spec.Namespace] = true
-		}
+	receivers := slices.Clone(put.Receivers)
+	for r := range v.Whole().Receivers() {
+		receivers = append(receivers, r.Spec)
 	}
-	for i := range put.Receivers {
-		if !put.Receivers[i].IsHeartbeat() {
-			watched[put.Receivers[i].Namespace] = true
+	watched := map[string]bool{}
+	for i := range receivers {
+		if receivers[i].AllNamespaces {
+			return nil
+		}
+		if !receivers[i].IsHeartbeat() {
+			watched[receivers[i].Namespace] = true
 		}
 	}
 	for i, result := range results {
 		if ns := result.Job.Namespace; len(watched) > 0 && result.Created && !watched[ns] && len(put.Jobs[i].Notify) == 0 && len(warnings) < maxReceiverWarnings {
 			watched[ns] = true
-			warnings = append(warnings, fmt.Sprintf("the namespace %s has no receiver, so a failure of job %s alerts no one: declare one there too", ns, result.Job))
+			warnings = append(warnings, fmt.Sprintf(
+				"the namespace %s has no receiver, so no alert describes the failures of job %s: declare one there, or set all_namespaces = true in a receiver", ns, result.Job))
 		}
 	}
 	return warnings

@@ -17,7 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// dropUnchanged removes the pools, defaults, executor apps and heartbeat from a request if its caller may not declare them and they
+// dropUnchanged removes the pools, defaults, executor apps and receivers of the cluster from a request if its caller may not declare them and they
 // equal the stored ones as the caller can read them. An operator can then apply files that contain them, such as an export, and still
 // cannot change them. Secrets are compared only as masks.
 func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
@@ -39,7 +39,7 @@ func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
 	put.Apps = slices.DeleteFunc(put.Apps, func(app model.ExecutorApp) bool { return isStoredApp(v, &app) })
 	put.Receivers = slices.DeleteFunc(put.Receivers, func(spec model.ReceiverSpec) bool {
 		stored := v.Receiver(spec.Key())
-		return spec.IsHeartbeat() && stored != nil && len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
+		return spec.ServesCluster() && stored != nil && len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -59,8 +60,8 @@ func (c *Caller) MayApplyJob(spec *model.JobSpec) error {
 	return nil
 }
 
-// MayDeclare does the same for what a request has beside its jobs.
-func (c *Caller) MayDeclare(put *api.PutJobs) error {
+// MayDeclare does the same for what a request has beside its jobs, and for the receivers in v that it would replace.
+func (c *Caller) MayDeclare(v *fsm.View, put *api.PutJobs) error {
 	switch {
 	case c.role >= Admins:
 		return nil
@@ -79,6 +80,9 @@ func (c *Caller) MayDeclare(put *api.PutJobs) error {
 	for i := range put.Receivers {
 		if err := c.MayUse(&put.Receivers[i]); err != nil {
 			return err
+		}
+		if stored := v.Receiver(put.Receivers[i].Key()); stored != nil && stored.Spec.ServesCluster() {
+			return c.MayUse(&stored.Spec)
 		}
 		if err := put.Receivers[i].CheckUsers(c.token.Users); err != nil {
 			return respond.Forbidden("%s may apply only commands that run as %s: %s", c.Subject(), respond.Few(c.token.Users), err)
@@ -107,10 +111,13 @@ func (c *Caller) MayPlan(put *api.PutJobs) error {
 	return nil
 }
 
-// MayUse keeps operators to the receivers of their namespaces. The heartbeat is the whole cluster's.
+// MayUse keeps operators to the receivers of their namespaces. Some receivers belong to the whole cluster.
 func (c *Caller) MayUse(r *model.ReceiverSpec) error {
 	if c.role < Admins && r.IsHeartbeat() {
 		return respond.Forbidden("%s is an operator, and only an admin may change or test the heartbeat", c.Subject())
+	}
+	if c.role < Admins && r.AllNamespaces {
+		return respond.Forbidden("%s is an operator, and only an admin may change or test receiver %s, because it covers all namespaces", c.Subject(), r.Name)
 	}
 	return c.MayChange(r.Namespace)
 }

@@ -54,6 +54,10 @@ func eventsOf(spec *model.ReceiverSpec) string {
 	switch {
 	case spec.IsHeartbeat():
 		return "every " + spec.Every.String()
+	case spec.AllNamespaces && len(spec.On) > 0:
+		own := *spec
+		own.AllNamespaces = false
+		return "all namespaces: " + eventsOf(&own)
 	case spec.HasDefaultEvents():
 		return "default"
 	case len(spec.On) == 0:
