@@ -96,7 +96,7 @@ job "nowhere" {
 	if run.State != model.RunSucceeded {
 		t.Fatal(c.DescribeRun(run.ID))
 	}
-	awaitOutput(t, c, "quarantined on 1 node", "status", run.ID)
+	awaitOutput(t, c, "quarantined on 1 node", "status", "-o", "wide", run.ID)
 	awaitOutput(t, c, "no such file or directory", "nodes", lacking)
 	if job, err := c.Client(0).Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "report"}, 0); err != nil || len(job.Stats.Use) != 1 || job.Stats.Use[0].Memory < 1<<20 {
 		t.Errorf("its use was not measured: %+v, %v", job.Stats, err)

@@ -163,7 +163,7 @@ func (c *readerCase) logReadings() []reading {
 	}
 	part := reading{
 		command: "logs RUN main --shard 0 --attempt 1 --lines 5 --since 1h --raw", plain: true,
-		codes: exitsWithZeroIf(attempted && c.driver.waitsFor == "" || c.began && c.driver.name == "job"),
+		codes: exitsWithZeroIf(attempted && (c.driver.waitsFor == "" || c.driver.name == "job")),
 	}
 	search := reading{command: "logs RUN --grep PRINTED-BY -i", codes: exitsWithZeroIf(c.hasPrinted()), table: []string{"!incomplete|not be searched"}}
 	if c.hasPrinted() {

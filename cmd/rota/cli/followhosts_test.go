@@ -86,7 +86,12 @@ func TestLogsIncludeCalledRunsByHost(t *testing.T) {
 		}
 	}
 	handlers["GET /v1/runs/"+waitingID] = answer(200, run)
+	handlers["GET /v1/runs/{id}/logs"] = answer(200, api.LogLines{Lines: []api.LogLine{{Text: "found\n"}}})
+	handlers["GET /v1/runs"] = answer(200, api.List[model.Run]{Items: []model.Run{run.Run}})
 	serve(t, handlers)
+	if got := execute(t.Context(), "", "logs", waitingID, "--grep", "f"); got.code != 1 || strings.Count(got.stdout, "found") != 2 || !strings.HasPrefix(got.stdout, "h0000 | ") {
+		t.Errorf("--grep: got %v", got)
+	}
 	for _, follow := range []string{"--follow=false", "--follow"} {
 		got := execute(t.Context(), "", "logs", waitingID, follow)
 		if got.code != 1 || got.stdout != "h0000 | 0\nh0002 | 0\n" || !strings.Contains(got.stderr, "h0001 | The output of the called run gone is unavailable") {

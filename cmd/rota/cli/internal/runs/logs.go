@@ -77,8 +77,9 @@ standard error, after the output so far.
 it uses the job's newest failed run. A note on standard error says if --limit left some out.
 
 --grep prints only the lines that match a regular expression (RE2 syntax, similar to grep -E).
-It searches all attempts of a run, or of a job's newest runs, and prefixes each line with the
-attempt that printed it. With -o json, it prints one object for each line.
+It searches all attempts of a run, or of a job's newest runs, including the runs that they have
+called. It prefixes each line with the attempt that printed it. With -o json, it prints one object
+for each line.
 
 The output comes from the node that ran the attempt. If that node is gone or does not respond
 within five seconds, the command reads the copy on another server or in the output store.
@@ -244,14 +245,6 @@ func checkHasOutput(run *api.Run, name string) error {
 		}
 	}
 	return nil
-}
-
-// firstChild returns the ID of the first run that a task has called, or "".
-func firstChild(t *api.Task) string {
-	if i := slices.IndexFunc(t.Items, func(s api.Shard) bool { return s.Child != "" }); i >= 0 {
-		return t.Items[i].Child
-	}
-	return t.Child
 }
 
 // hasNote reports whether a task has a note in place of output: its question, or the run that it waits for.

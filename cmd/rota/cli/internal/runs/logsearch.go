@@ -41,9 +41,7 @@ type logSearch struct {
 
 	// matched counts lines, and truncated the attempts that printed more than their output_limit.
 	matched, truncated int
-	// called is the ID of a run that one of the searched runs has called, or empty.
-	called     string
-	incomplete bool
+	incomplete         bool
 }
 
 // attemptSearch is the search of one attempt's output.
@@ -88,9 +86,6 @@ func searchLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOption
 	}
 	if s.truncated > 0 {
 		fmt.Fprintf(s.notes, "The beginning of some output was dropped because of output_limit, and was not searched (attempts: %d).\n", s.truncated)
-	}
-	if s.called != "" {
-		fmt.Fprintf(s.notes, "Called runs, such as %s, were not searched; name such a run or its job to search it.\n", s.called)
 	}
 	switch {
 	case listErr != nil:
@@ -156,23 +151,51 @@ func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue 
 		if err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return firstChild(&t) != "" && cmp.Or(s.task, t.Name) == t.Name }); i >= 0 {
-			s.called = firstChild(&run.Tasks[i])
+		if err := s.startRun(ctx, &run, searchScope{named: ofJob}, queue); err != nil {
+			return err
 		}
-		attempts := slices.DeleteFunc(startedAttempts(&run), func(a attempt) bool { return !s.wants(a) || a.unstarted != "" })
-		for _, a := range attempts {
-			search := &attemptSearch{attempt: a, lines: make(chan api.LogLine, searchAhead)}
-			if ofJob {
-				search.prefix = fmt.Sprintf("%s %s/%d #%d: ", run.ID, a.ref.Task, a.ref.Shard, a.ref.Attempt)
-			} else if len(attempts) > 1 {
-				search.prefix = fmt.Sprintf("%s/%d #%d: ", a.ref.Task, a.ref.Shard, a.ref.Attempt)
+	}
+	return nil
+}
+
+// searchScope describes how the search has reached a run.
+type searchScope struct {
+	// named is true if each line must name its run.
+	named bool
+	// depth is the number of calls that lead to the run, and host the node that it was called for.
+	depth int
+	host  string
+}
+
+// startRun is start for one run and the runs that it has called. The options select only among the attempts of the former.
+func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScope, queue chan<- *attemptSearch) error {
+	attempts := slices.DeleteFunc(new(follower).attemptsOf(run), func(a attempt) bool { return scope.depth == 0 && !s.wants(a) || a.unstarted != "" })
+	for _, a := range attempts {
+		search := &attemptSearch{attempt: a, lines: make(chan api.LogLine, searchAhead)}
+		if scope.named {
+			search.prefix = fmt.Sprintf("%s %s/%d #%d: ", run.ID, a.ref.Task, a.ref.Shard, a.ref.Attempt)
+		} else if len(attempts) > 1 {
+			search.prefix = fmt.Sprintf("%s/%d #%d: ", a.ref.Task, a.ref.Shard, a.ref.Attempt)
+		}
+		if scope.host != "" {
+			search.prefix = scope.host + " | " + search.prefix
+		}
+		if a.calledRun != "" && scope.depth <= model.MaxCallDepth {
+			inner := searchScope{named: true, depth: scope.depth + 1, host: cmp.Or(a.host, scope.host)}
+			var called api.Run
+			if called, _, search.err = s.client.Run(ctx, a.calledRun, api.Read{}); search.err == nil {
+				if err := s.startRun(ctx, &called, inner, queue); err != nil {
+					return err
+				}
 			}
+			close(search.lines)
+		} else {
 			go s.run(ctx, search)
-			select {
-			case queue <- search:
-			case <-ctx.Done():
-				return ctx.Err()
-			}
+		}
+		select {
+		case queue <- search:
+		case <-ctx.Done():
+			return ctx.Err()
 		}
 	}
 	return nil
