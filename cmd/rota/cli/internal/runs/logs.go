@@ -240,7 +240,7 @@ func printCalledRun(ctx context.Context, f *follower, run *api.Run) error {
 // checkHasOutput refuses a named task that runs on no node and calls no job, and says where to look instead.
 func checkHasOutput(run *api.Run, name string) error {
 	for i := range run.Tasks {
-		if t := &run.Tasks[i]; t.Name == name && t.WaitDriver != "" && t.WaitDriver != model.DriverJob {
+		if t := &run.Tasks[i]; t.Name == name && t.WaitDriver != "" && !(&model.Task{Driver: t.WaitDriver}).CallsJob() {
 			return fmt.Errorf(`task %s has the driver %s, which writes no output; "rota status %s" shows its state`, name, t.WaitDriver, run.ID)
 		}
 	}
