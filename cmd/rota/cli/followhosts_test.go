@@ -33,6 +33,9 @@ func TestFollowingManyHostsNeedsFewRequests(t *testing.T) {
 	const hosts, streams, long = 2000, 16, 1500
 	ended := runOnHosts(model.RunSucceeded, hosts)
 	ended.Tasks[0].Items[long].Current.OutputBytes = 1 << 20
+	restarted := &ended.Tasks[0].Items[0] // its first attempt is being streamed when it is lost
+	restarted.Past = []model.Attempt{{Number: 1, Node: "id", StartedAt: at(-1), EndedAt: at(0), ExitResult: model.ExitResult{Outcome: model.AttemptLost}}}
+	restarted.Current.Number = 2
 	var requests atomic.Int32
 	allOpen, hasEnded := make(chan struct{}), make(chan struct{})
 	var reads atomic.Int32
@@ -60,7 +63,10 @@ func TestFollowingManyHostsNeedsFewRequests(t *testing.T) {
 		},
 	})
 	got := execute(t.Context(), "", "logs", "-f", waitingID)
-	var want []string
+	if !strings.Contains(got.stderr, "(h0000), attempt 1 has ended") {
+		t.Errorf("the restart is not explained: %q", got.stderr)
+	}
+	want := []string{"h0000 | 0\n"}
 	for i := range hosts {
 		if i < streams || i == long {
 			want = append(want, fmt.Sprintf("h%04d | end\n", i), fmt.Sprintf("h%04d | from the node\n", i))

@@ -47,7 +47,6 @@ type hostPrinter struct {
 // host has the state that the attempts of one host share. They are printed one after the other.
 type host struct {
 	f    *follower
-	last attempt
 	done <-chan struct{}
 }
 
@@ -81,11 +80,17 @@ func (p *hostPrinter) follow(ctx context.Context, run *api.Run, index uint64, ta
 		}
 		f.latest.Store(run)
 		isOver := run.State.Ended() || run.Tasks[i].State.Ended()
-		attempts := slices.DeleteFunc(f.attemptsOf(run), func(a attempt) bool { return a.ref.Task != task || !f.isNew(a) })
+		attempts := slices.DeleteFunc(f.attemptsOf(run), func(a attempt) bool { return a.ref.Task != task })
 		p.fit(attempts)
-		for _, a := range attempts {
+		for k, a := range attempts {
+			if !f.isNew(a) {
+				continue
+			}
 			if inTurn := a.ended || isOver; inTurn || p.live.TryAcquire(1) {
 				f.shown[a.ref] = true
+				if k > 0 {
+					f.noteRestart(attempts[k-1], a)
+				}
 				if err := p.print(ctx, a, inTurn, start.queryForHost(a, f.now())); err != nil {
 					return err
 				}
@@ -142,16 +147,15 @@ func (p *hostPrinter) print(ctx context.Context, a attempt, inTurn bool, q api.L
 		h = &host{f: p.f.forHost()}
 		p.hosts[a.host] = h
 	}
-	earlier, earlierDone := h.last, h.done
-	h.last, h.done = a, done
+	earlierDone := h.done
+	h.done = done
 	label := render.Pad(render.Clean(a.host), p.width) + " | "
 	out, notes := &labelWriter{w: p.f.out, label: label, turn: turn}, &labelWriter{w: p.f.notes, label: label, turn: turn}
 	p.group.Go(func() error {
 		defer close(done)
 		defer slot.Release(1)
 		await(earlierDone)
-		h.f.out, h.f.notes, h.f.shown[a.ref] = out, notes, true
-		h.f.noteRestart(earlier, a)
+		h.f.out, h.f.notes = out, notes
 		return cmp.Or(h.f.print(ctx, a, false, q), out.Close())
 	})
 	return nil

@@ -79,7 +79,8 @@ func (f *follower) noteRestart(before, next attempt) {
 	sameShard := before.ref.Task == next.ref.Task && before.ref.Shard == next.ref.Shard
 	if sameShard && f.shown[before.ref] && !f.announced[before.ref] && before.unstarted == "" && before.whyEnded != "" && !f.quiet {
 		f.announced[before.ref] = true // it also precedes each later poll, because earlier polls are not kept
-		fmt.Fprintf(f.notes, "%s has ended: %s; attempt %d follows.\n", attempt{ref: before.ref, prefix: before.prefix}.title(), render.Clean(before.whyEnded), next.ref.Attempt)
+		title := attempt{ref: before.ref, label: before.host, prefix: before.prefix}.title()
+		fmt.Fprintf(f.notes, "%s has ended: %s; attempt %d follows.\n", title, render.Clean(before.whyEnded), next.ref.Attempt)
 	}
 }
 
