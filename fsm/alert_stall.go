@@ -148,7 +148,7 @@ func noteProgress(stats *model.JobStats, r *model.Run) {
 func (v *View) missingUpstream(key model.JobKey, at model.Time) *model.Cause {
 	spec := v.currentSpec(key)
 	gone := slices.DeleteFunc(slices.Clone(spec.After), func(name string) bool {
-		return v.Job(model.JobKey{Namespace: key.Namespace, Name: name}) != nil
+		return v.UpstreamJob(key.Namespace, name) != nil
 	})
 	if len(gone) == 0 || spec.AfterWhen == model.AfterAny && len(gone) < len(spec.After) {
 		return nil
@@ -157,7 +157,9 @@ func (v *View) missingUpstream(key model.JobKey, at model.Time) *model.Cause {
 		Kind: model.CauseNoUpstream, From: at,
 		Text: "it runs after a job that has been deleted (" + strings.Join(gone, ", ") + "); apply that job again, or remove it from after",
 	}
-	if len(gone) <= model.MaxCauseItems && v.supports(model.FeatureCauseJobs) {
+	if slices.ContainsFunc(gone, model.IsForeign) {
+		cause.Text = "it runs after a job that has been deleted or is no longer shared (" + strings.Join(gone, ", ") + "); ask that job's owner, or remove it from after"
+	} else if len(gone) <= model.MaxCauseItems && v.supports(model.FeatureCauseJobs) {
 		cause.Jobs = gone
 	}
 	return cause.Bounded()
@@ -181,13 +183,14 @@ func stallIfOrphaned(c *change, key model.JobKey, at model.Time) {
 }
 
 // clearOrphans ends the stall of an applied job, and of its followers, if the jobs that they need exist again.
-func clearOrphans(c *change, applied model.JobKey, created bool) {
+// reappears is set if the job is new, or if its shared_with has changed.
+func clearOrphans(c *change, applied model.JobKey, reappears bool) {
 	if !c.supports(model.FeatureStalls) {
 		return
 	}
 	at := c.Job(applied).UpdatedAt
 	keys := []model.JobKey{applied}
-	if created {
+	if reappears {
 		for f := range c.Followers(applied) {
 			keys = append(keys, f.JobKey())
 		}

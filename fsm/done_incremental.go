@@ -238,7 +238,7 @@ func (v *View) isAwaited(spec *model.JobSpec) bool {
 	startsJob := func(n model.Notify) bool {
 		return n.Kind == model.NotifyJob && slices.Contains(n.On, model.EventSuccess)
 	}
-	if First(v.Followers(key)) != nil || slices.ContainsFunc(spec.Notify, startsJob) {
+	if len(spec.SharedWith) > 0 || First(v.Followers(key)) != nil || slices.ContainsFunc(spec.Notify, startsJob) {
 		return true
 	}
 	waits := func(link model.Link) bool { return link.Kind == model.LinkWait && link.To == key }

@@ -15,6 +15,7 @@ import (
 
 // Follow is one entry of a job's after list, seen from the job that it names.
 type Follow struct {
+	// Namespace and Job name the follower. Upstream is the entry as it is written, so it may name another namespace.
 	Namespace string `codec:"ns" json:"namespace"`
 	Upstream  string `codec:"u" json:"upstream"`
 	Job       string `codec:"j" json:"job"`
@@ -29,17 +30,26 @@ type Follow struct {
 	Days []Success `codec:"d,omitempty" json:"-"`
 }
 
-func (f *Follow) key() []byte { return rowkey.Follow(f.Namespace, f.Upstream, f.Job) }
+func (f *Follow) key() []byte {
+	upstream := f.upstreamKey()
+	return rowkey.Follow(upstream.Namespace, upstream.Name, f.nameAtUpstream())
+}
+
+func (f *Follow) upstreamKey() model.JobKey { return model.KeyIn(f.Namespace, f.Upstream) }
+
+// nameAtUpstream returns the name by which the follower is listed among those of the upstream job.
+func (f *Follow) nameAtUpstream() string { return f.JobKey().NameIn(f.upstreamKey().Namespace) }
 
 // JobKey returns the name of the follower.
 func (f *Follow) JobKey() model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Job} }
 
 // Follow returns the entry of a job's after list that has that name, or nil.
 func (v *View) Follow(job model.JobKey, upstream string) *Follow {
-	return get[Follow](v, tableFollows, rowkey.Follow(job.Namespace, upstream, job.Name))
+	return get[Follow](v, tableFollows, (&Follow{Namespace: job.Namespace, Upstream: upstream, Job: job.Name}).key())
 }
 
-// Followers yields the entries that name a job, in the order of the jobs' names.
+// Followers yields the entries that name a job, in the order of the jobs' names. It includes the followers with which the job is
+// no longer shared.
 func (v *View) Followers(upstream model.JobKey) iter.Seq[*Follow] {
 	return scan[Follow](v, tableFollows, indexID, rowkey.Job(upstream))
 }
@@ -61,7 +71,10 @@ func (v *View) NotedFollowers() (jobs []model.JobKey) {
 // A new list that is fulfilled already begins anew: to apply a job starts no run.
 func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
 	if now != nil {
-		clearOrphans(c, job, old == nil)
+		clearOrphans(c, job, old == nil || !slices.Equal(old.SharedWith, now.SharedWith))
+	}
+	if old != nil && now != nil {
+		stallUnshared(c, old, now)
 	}
 	old, now = cmp.Or(old, &model.JobSpec{}), cmp.Or(now, &model.JobSpec{})
 	for _, name := range old.After {
@@ -218,7 +231,7 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 	run := c.newFollowerRun(job, spec, upstream, at)
 	run.FollowsMakeUp = past && c.supports(model.FeatureFollowerTimes)
 	if before := c.Run(upstream.RunID); before != nil {
-		c.setStarter(run, JobAsStarter(before.Job))
+		c.setStarter(run, JobAsStarter(before.JobKey().NameIn(job.Namespace)))
 	} else if len(spec.After) == 1 { // the run has left memory while this job was busy
 		c.setStarter(run, JobAsStarter(spec.After[0]))
 	}

@@ -62,21 +62,25 @@ func (v *View) isForPastTime(r *model.Run) bool {
 func passSuccess(c *change, item *BacklogItem, at model.Time) {
 	success := Success{RunID: item.Success.RunID, For: item.Success.For, At: at}
 	for f := range c.followersFrom(item.Job, item.Next) {
-		if c.yieldAt(item, f.Job) {
+		if c.yieldAt(item, f.nameAtUpstream()) {
 			return
 		}
 		if job := c.Job(f.JobKey()); job != nil && job.CreateIndex > item.Index {
 			continue // applying a job starts no run
 		}
+		if model.IsForeign(f.Upstream) && c.UpstreamJob(f.Namespace, f.Upstream) == nil {
+			c.chargeFollower(f)
+			continue
+		}
 		noteSuccess(c, f, success, item.Success.Past)
 	}
 }
 
-// stallFollowers marks the followers of a job that has been removed, beginning with the given name.
+// stallFollowers marks the followers of a job that has been removed or is shared less widely, beginning with the given name.
 func stallFollowers(c *change, removed model.JobKey, first string, at model.Time) {
 	item := &BacklogItem{Kind: backlogOrphans, Job: removed, Index: c.index}
 	for f := range c.followersFrom(removed, first) {
-		if c.yieldAt(item, f.Job) {
+		if c.yieldAt(item, f.nameAtUpstream()) {
 			return
 		}
 		stallIfOrphaned(c, f.JobKey(), at)

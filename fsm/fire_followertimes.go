@@ -227,7 +227,7 @@ func (v *View) ZoneOfJob(version *model.JobVersion) string {
 		if spec.AfterTimezone != "" {
 			return spec.AfterTimezone
 		}
-		version = v.LatestVersion(model.JobKey{Namespace: spec.Namespace, Name: spec.After[0]})
+		version = v.UpstreamVersion(spec.Namespace, spec.After[0])
 	}
 	return ""
 }

@@ -277,7 +277,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.JobVersion]():   {"InheritsZone", "By", "DeletedAt", "DeletedBy", "Source", "Precursor"},
 	reflect.TypeFor[model.PutJob]():       {"InheritsZone", "Passed", "Source", "Shadow", "Basis", "KeepPause", "MustBeNew", "Local"},
 	reflect.TypeFor[model.JobSource]():    {"Commit"},
-	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files", "OverlapBy"},
+	reflect.TypeFor[model.JobSpec]():      {"SharedWith", "Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files", "OverlapBy"},
 	reflect.TypeFor[StartRun]():           {"For", "Call", "Hold", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins", "Params"},

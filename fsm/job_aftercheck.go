@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -28,26 +27,35 @@ func newAfterGraph(v *View, specs map[model.JobKey]*model.JobSpec) *afterGraph {
 	return &afterGraph{view: v, specs: specs, nodes: map[model.JobKey]*afterNode{}}
 }
 
-// after returns the after list of a job, and whether the job exists.
-func (g *afterGraph) after(k model.JobKey) ([]string, bool) {
-	spec := g.specs[k]
-	if spec == nil {
-		if spec = g.view.currentSpec(k); spec == nil {
-			return nil, false
+// spec returns nil if there is no such job.
+func (g *afterGraph) spec(k model.JobKey) *model.JobSpec {
+	if spec := g.specs[k]; spec != nil {
+		return spec
+	}
+	return g.view.currentSpec(k)
+}
+
+// after returns the jobs in a job's after list. It includes those that are no longer shared, so that sharing a job again
+// cannot close a cycle.
+func (g *afterGraph) after(k model.JobKey) (jobs []model.JobKey) {
+	if spec := g.spec(k); spec != nil {
+		for _, name := range spec.After {
+			jobs = append(jobs, model.KeyIn(k.Namespace, name))
 		}
 	}
-	return spec.After, true
+	return jobs
 }
 
 // check refuses an after list that names an unknown job or is part of a cycle.
 func (g *afterGraph) check(spec *model.JobSpec) error {
 	for _, name := range spec.After {
-		if key := (model.JobKey{Namespace: spec.Namespace, Name: name}); g.specs[key] == nil && g.view.Job(key) == nil {
-			return &model.FieldError{Path: "after", Message: fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", name)}
+		link := model.Link{Kind: model.LinkAfter, To: model.KeyIn(spec.Namespace, name), Foreign: model.IsForeign(name)}
+		if g.specs[link.To] == nil && g.view.Job(link.To) == nil || link.Foreign && !g.spec(link.To).Admits(spec.Namespace) {
+			return &model.FieldError{Path: "after", Message: link.Obstacle(nil, model.Reads{})}
 		}
 	}
 	if g.visit(spec.Key()).inCycle {
-		return &model.FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(g.cycleOf(spec), " -> ")}
+		return &model.FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(hideForeign(g.cycleOf(spec)), " -> ")}
 	}
 	return nil
 }
@@ -59,10 +67,9 @@ func (g *afterGraph) visit(key model.JobKey) *afterNode {
 	}
 	n, depth := &afterNode{number: len(g.nodes), lowest: len(g.nodes), onStack: true}, len(g.stack)
 	g.nodes[key], g.stack = n, append(g.stack, n)
-	names, _ := g.after(key)
-	for _, name := range names {
+	for _, upstream := range g.after(key) {
 		// A job that is still on the stack leads back to this one.
-		if next := g.visit(model.JobKey{Namespace: key.Namespace, Name: name}); next.onStack {
+		if next := g.visit(upstream); next.onStack {
 			n.lowest, n.inCycle = min(n.lowest, next.lowest), true
 		}
 	}
@@ -82,8 +89,8 @@ func (g *afterGraph) cycleOf(spec *model.JobSpec) []string {
 	for len(queue) > 0 {
 		name := queue[0]
 		queue = queue[1:]
-		next, _ := g.after(model.JobKey{Namespace: spec.Namespace, Name: name})
-		for _, n := range next {
+		for _, upstream := range g.after(model.KeyIn(spec.Namespace, name)) {
+			n := upstream.NameIn(spec.Namespace)
 			if n == spec.Name {
 				way := []string{n}
 				for at := name; at != spec.Name; at = from[at] {

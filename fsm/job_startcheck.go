@@ -28,11 +28,15 @@ func (v *View) checkStarts(jobs []model.PutJob) error {
 			continue // it adds no way from one job to another
 		}
 		if circle := search.circleFrom(spec.Key()); circle != nil {
+			names := make([]string, len(circle))
+			for i, key := range circle {
+				names[i] = key.NameIn(spec.Namespace)
+			}
 			path := "notify"
 			if calls {
 				path = "task"
 			}
-			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: path, Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
+			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: path, Message: "the jobs would start each other for ever: " + strings.Join(hideForeign(names), " -> ")})
 		}
 		if calls && search.callDepth(spec.Key()) > model.MaxCallDepth {
 			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: "task", Message: tooDeep})
@@ -51,7 +55,11 @@ func (v *View) checkLinks(spec *model.JobSpec, links []model.Link) error {
 		if link.Task != nil {
 			path, reads = fmt.Sprintf("task %q job", link.Task.Name), v.LatestVersion(spec.Key()).Reads
 		}
-		if why := link.Obstacle(v.currentSpec(link.To), reads); why != "" {
+		target := v.currentSpec(link.To)
+		if !target.Admits(spec.Namespace) {
+			target = nil
+		}
+		if why := link.Obstacle(target, reads); why != "" {
 			return &model.FieldError{Path: path, Message: why}
 		}
 	}
@@ -63,7 +71,7 @@ func (v *View) Users(namespace string, names ...string) iter.Seq[model.JobKey] {
 	const few = 8 // searching a spec for more names costs more than decoding it
 	names = slices.Sorted(slices.Values(names))
 	uses := func(link model.Link) bool {
-		_, named := slices.BinarySearch(names, link.To.Name)
+		_, named := slices.BinarySearch(names, link.To.NameIn(namespace))
 		return named && link.Kind != model.LinkAfter
 	}
 	return func(yield func(model.JobKey) bool) {
@@ -85,32 +93,32 @@ type startSearch struct {
 	*View
 	// seen is true for the jobs on the way, and false for those that lead into no circle.
 	seen map[model.JobKey]bool
-	way  []string
+	way  []model.JobKey
 	// depths caches the results of callDepth.
 	depths map[model.JobKey]int
 }
 
-// circleFrom returns the names on a circle that can be reached from a job, or nil.
-func (s *startSearch) circleFrom(key model.JobKey) []string {
+// circleFrom returns the jobs on a circle that can be reached from a job, or nil.
+func (s *startSearch) circleFrom(key model.JobKey) []model.JobKey {
 	if onWay, known := s.seen[key]; onWay {
-		return append(s.way[slices.Index(s.way, key.Name):], key.Name)
+		return append(s.way[slices.Index(s.way, key):], key)
 	} else if known {
 		return nil
 	}
-	s.seen[key], s.way = true, append(s.way, key.Name)
-	var next []string
+	s.seen[key], s.way = true, append(s.way, key)
+	var next []model.JobKey
 	for f := range s.Followers(key) {
-		next = append(next, f.Job)
+		next = append(next, f.JobKey())
 	}
 	if spec := s.currentSpec(key); spec != nil {
 		for _, link := range spec.Links() {
 			if link.Starts() {
-				next = append(next, link.To.Name)
+				next = append(next, link.To)
 			}
 		}
 	}
-	for _, name := range next {
-		if circle := s.circleFrom(model.JobKey{Namespace: key.Namespace, Name: name}); circle != nil {
+	for _, started := range next {
+		if circle := s.circleFrom(started); circle != nil {
 			return circle
 		}
 	}

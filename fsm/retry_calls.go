@@ -23,7 +23,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 		if !step.runs() || step.task.Other == nil || step.marksShards {
 			continue
 		}
-		job := v.Job(model.JobKey{Namespace: p.run.Namespace, Name: step.task.Other.Job})
+		job := v.UpstreamJob(p.run.Namespace, step.task.Other.Job)
 		if job == nil || job.Deleting {
 			step.reason += "; it needs job " + step.task.Other.Job + ", which is missing or is being deleted"
 			continue

@@ -106,7 +106,7 @@ func setFirstLastSuccess(c *change, r *model.Run) {
 	}
 	if r.UpstreamRunID != "" && !r.Again {
 		upstream := c.Run(r.UpstreamRunID)
-		r.Again = upstream != nil && upstream.Again
+		r.Again = upstream != nil && upstream.Again && upstream.Namespace == r.Namespace
 	}
 	r.SuccessUnknown = readsSuccesses(r) && !r.Again && lacksSuccess(&c.View, r)
 }

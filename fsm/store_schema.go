@@ -199,7 +199,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableScaling, "scaling", storage.IndexOf(indexID, func(e *model.ScaleEvent) []byte { return rowkey.Number(e.Index) })),
 	tableOf(tableStaged, "staged", storage.IndexOf(indexID, func(p *StagedPiece) []byte { return rowkey.Number(uint64(max(p.Piece, 0))) })),
 	storage.OfJob(tableOf(tableFollows, "follows", storage.IndexOf(indexID, (*Follow).key), storage.IndexOf(byPending, (*Follow).undatedKey)),
-		func(f *Follow) model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
+		(*Follow).upstreamKey, indexID),
 	storage.OfJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*model.Notification).JobKey, byJob),
 	tableOf(tableNotifyStats, "notify_stats", storage.IndexOf(indexID, func(*NotifyStats) []byte { return rowkey.Text("notifications") })),
 	tableOf(tableTokens, "tokens",

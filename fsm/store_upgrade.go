@@ -21,7 +21,7 @@ func upgradeState(c *change) {
 		}
 	}
 	for f := range scan[Follow](&c.View, tableFollows, indexID, nil) {
-		upstream := model.JobKey{Namespace: f.Namespace, Name: f.Upstream}
+		upstream := f.upstreamKey()
 		if c.Job(upstream) != nil {
 			continue
 		}

@@ -456,6 +456,8 @@ const (
 	FeatureSignedCalls Feature = 11
 	// FeatureClusterReceivers allows all_namespaces in a receiver.
 	FeatureClusterReceivers Feature = 11
+	// FeatureSharedJobs allows shared_with, and jobs of other namespaces in after and in the wait driver.
+	FeatureSharedJobs Feature = 11
 	// FeatureScripts allows options in a task's shell, a shell that follows the #! line, and script_references.
 	FeatureScripts Feature = 11
 	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.

@@ -47,6 +47,7 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeatureSignedCalls, "secret in a trigger", func(s *JobSpec) bool { return s.CallSecret() != "" }},
+	{FeatureSharedJobs, "shared_with, or a job of another namespace", (*JobSpec).crossesNamespaces},
 	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature)
 	}},

@@ -142,7 +142,11 @@ type JobSpec struct {
 	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`
 	// Params declares the parameters that a run accepts, at most 64.
 	Params []Param `codec:"p,omitempty" json:"params,omitempty"`
-	// After lists jobs of the same namespace whose successes start a run of this job, as after_when specifies.
+	// SharedWith lists the other namespaces whose jobs may follow this job or wait for it, at most 100. They learn only its
+	// times and results.
+	SharedWith []string `codec:"shw,omitempty" json:"shared_with,omitempty"`
+	// After lists jobs whose successes start a run of this job, as after_when specifies. A job of another namespace is
+	// written as namespace/name.
 	After []string `codec:"af,omitempty" json:"after,omitempty"`
 	// AfterWhen determines when the jobs in after start a run: all when each has succeeded since the last such run, any
 	// after every success, or same_day when each has succeeded for the same day. It is required if after lists several

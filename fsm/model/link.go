@@ -19,10 +19,12 @@ const (
 	LinkAfter  LinkKind = "runs after"
 )
 
-// Link is a reference from one job to another job of the same namespace.
+// Link is a reference from one job to another job.
 type Link struct {
 	Kind LinkKind
 	To   JobKey
+	// Foreign is true if To is in another namespace. The link then works only while that job is shared.
+	Foreign bool
 	// Task is the task that calls or waits. It is nil for the other kinds.
 	Task *Task
 	// params are given to the other job. If complete is true, they must include all of its required parameters.
@@ -43,14 +45,14 @@ func (s *JobSpec) Links() (links []Link) {
 		}
 	}
 	for _, name := range s.After {
-		links = append(links, Link{Kind: LinkAfter, To: JobKey{s.Namespace, name}})
+		links = append(links, Link{Kind: LinkAfter, To: KeyIn(s.Namespace, name), Foreign: IsForeign(name)})
 	}
 	return links
 }
 
 // LinkOf returns the link of a task that calls a job or waits for one.
 func (s *JobSpec) LinkOf(t *Task) Link {
-	link := Link{Kind: LinkWait, To: JobKey{s.Namespace, t.Other.Job}, Task: t, params: t.Other.Params}
+	link := Link{Kind: LinkWait, To: KeyIn(s.Namespace, t.Other.Job), Foreign: IsForeign(t.Other.Job), Task: t, params: t.Other.Params}
 	if t.CallsJob() {
 		link.Kind, link.complete = LinkCall, true
 	}
@@ -61,8 +63,15 @@ func (s *JobSpec) LinkOf(t *Task) Link {
 func (l Link) Starts() bool { return l.Kind == LinkCall || l.Kind == LinkNotify }
 
 // Obstacle returns why the link can never work, or "". It checks only names, so Apply may call it. target is nil if the
-// other job does not exist, and reads are those of the job that has the link.
+// other job does not exist or is not shared, and reads are those of the job that has the link.
 func (l Link) Obstacle(target *JobSpec, reads Reads) string {
+	if target == nil && l.Foreign {
+		return fmt.Sprintf("job %s/%s does not exist, or is not shared with this job's namespace: check the name, or ask its owner to add the namespace to shared_with",
+			l.To.Namespace, l.To.Name)
+	}
+	if l.Foreign {
+		return ""
+	}
 	if target == nil {
 		return fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", l.To.Name)
 	}

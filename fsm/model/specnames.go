@@ -16,6 +16,7 @@ func (s *JobSpec) eachName(f func(name *string)) {
 	f(&s.Region)
 	f(&s.OutputFrom)
 	each(s.After, f)
+	each(s.SharedWith, f)
 	each(s.OverlapBy, f)
 	for i := range s.Receivers {
 		f(&s.Receivers[i].Name)

@@ -106,6 +106,7 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 	v.scheduleParams(s)
 	v.overlapBy(s)
 	v.after(s)
+	v.sharing(s)
 	v.triggers(s)
 	v.notify(s)
 	v.subscriptions(s)

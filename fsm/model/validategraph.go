@@ -267,12 +267,14 @@ func (v *validator) after(s *JobSpec) {
 	seen := map[string]bool{}
 	for _, name := range s.After {
 		switch {
+		case seen[name]:
+			v.add("after", "names job %.128q twice", name)
+		case IsForeign(name):
+			v.foreignJob("after", s.Namespace, name)
 		case v.checkName(name) != nil:
 			v.name("after", name)
 		case name == s.Name:
 			v.add("after", "the job cannot follow itself")
-		case seen[name]:
-			v.add("after", "names job %q twice", name)
 		}
 		seen[name] = true
 	}

@@ -143,7 +143,9 @@ func (v *validator) waitingTask(path string, t *Task) {
 
 func (v *validator) otherJob(path string, t *Task) {
 	other := t.Other
-	v.name(path+" job", other.Job)
+	if !IsForeign(other.Job) { // sharing checks the others
+		v.name(path+" job", other.Job)
+	}
 	if other.Task != "" {
 		v.name(path+" task", other.Task)
 	}

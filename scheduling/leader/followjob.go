@@ -65,10 +65,12 @@ func (f *jobFollower) decide(s *model.Shard) *fsm.WaitDecision {
 		}
 		return nil
 	}
-	run, job := v.Run(s.RunID), v.Job(model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job})
+	run, job := v.Run(s.RunID), v.UpstreamJob(s.Namespace, s.Wait.Job)
 	switch {
 	case run.Cancelling:
 		return nil
+	case (job == nil || job.Deleting) && model.IsForeign(s.Wait.Job):
+		return decision(s, fsm.WaitFail, "job %s has been deleted, or is no longer shared with this namespace", s.Wait.Job)
 	case job == nil || job.Deleting:
 		return decision(s, fsm.WaitFail, "job %s has been deleted", s.Wait.Job)
 	case s.Wait.Kind == model.WaitChild:
@@ -89,7 +91,7 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	for _, t := range append(fireTimes, w.Time) { // a follower's times have no jitter
 		switch b := v.Backfill(job.Key(), t).Counted(); {
 		case b == nil || !b.Queued:
-		case spec.Exclusive() && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return r.Job == job.Name }):
+		case spec.Exclusive() && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return r.JobKey() == job.Key() }):
 			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run or its caller, because the job does not allow overlap: "+
 				"retry this run after the backfill has ended", w.Time.Seconds())
 		default:
@@ -100,7 +102,7 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 		return f.awaitRun(s, other)
 	}
 	if awaited.BeforeStart(spec, w.Time) {
-		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), job.Name)
+		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), w.Job)
 	}
 	if d := awaitLedger(f.view, s, job.Key(), w.Time, false); d != nil && len(spec.After) > 0 {
 		return d
@@ -199,16 +201,24 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 	}
 	switch {
 	case passed != 0:
-		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", job.Name, when, f.adviseOnMissingRun(s, job, passed))
+		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", s.Wait.Job, when, f.adviseOnMissingRun(s, job, passed))
+	case awaited.OnlyScheduled(spec) && model.IsForeign(s.Wait.Job):
+		return decision(s, fsm.WaitFail, "job %s is not scheduled for %s, and has no run for that time: change time in the task", s.Wait.Job, when)
 	case awaited.OnlyScheduled(spec):
 		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Key(), when)
 	}
 	return nil
 }
 
+// askOwner is the advice about a missing run of a job in another namespace.
+const askOwner = "ask the job's owner to make that time up, then retry this run"
+
 // adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on. t is that time with
 // its jitter.
 func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job, t model.Time) string {
+	if model.IsForeign(s.Wait.Job) {
+		return "which is in the past: " + askOwner
+	}
 	cause := "which is before the job was applied: "
 	backfill := fmt.Sprintf("rota backfill %s --from %s --to %s", job.Key(), t.Seconds(), t.Add(model.Duration(time.Second)).Seconds())
 	if s.Wait.Time >= job.CreatedAt {
@@ -228,7 +238,7 @@ func awaitLedger(v *fsm.View, s *model.Shard, job model.JobKey, t model.Time, du
 		fire = v.FireCovering(job, t)
 	}
 	fire = cmp.Or(fire, &model.Fire{})
-	name := "the run of job " + job.Name + " for " + w.Time.Seconds()
+	name := "the run of job " + w.Job + " for " + w.Time.Seconds()
 	switch result := fsm.LatestRun(fire, v.Backfill(job, t)).Result; {
 	case result == model.RunSucceeded && w.Task == "":
 		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
@@ -237,6 +247,8 @@ func awaitLedger(v *fsm.View, s *model.Shard, job model.JobKey, t model.Time, du
 			"raise runs and age in the job's history block, or remove task to wait for the whole run", name, w.Task)
 	case result != "":
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
+	case fire.Outcome == model.OutcomeSkipped && model.IsForeign(w.Job): // the cause may name people and nodes
+		return decision(s, fsm.WaitFail, "%s was skipped (%s): %s", name, fire.Reason, askOwner)
 	case fire.Outcome == model.OutcomeSkipped:
 		command := fire.HealCommand(job.String(), t, t)
 		advice := `run "` + command + `"`

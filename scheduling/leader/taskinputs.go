@@ -115,7 +115,7 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 		}
 	case model.WaitRun:
 		var table cronspec.Timetable
-		if other := v.LatestVersion(model.JobKey{Namespace: run.Namespace, Name: in.task.Other.Job}); other != nil {
+		if other := v.UpstreamVersion(run.Namespace, in.task.Other.Job); other != nil {
 			table, _ = compiled.get(other.Spec()) // the firing loop reports an error
 		}
 		d.Time, err = awaited.Time(in.task, in.Evaluator, in.scope, table)

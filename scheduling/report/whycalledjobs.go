@@ -45,7 +45,7 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 	if rt == nil || rt.State != model.TaskFailed && rt.State != model.TaskCancelled {
 		return nil
 	}
-	job, child := e.Job(model.JobKey{Namespace: r.Namespace, Name: t.Other.Job}), e.Run(rt.Child)
+	job, child := e.UpstreamJob(r.Namespace, t.Other.Job), e.Run(rt.Child)
 	if job == nil || job.Deleting {
 		found.obstacle = e.text("Task %s of job %s needs job %s, which is missing or is being deleted", t.Name, r.Job, t.Other.Job)
 		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
@@ -88,7 +88,7 @@ func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run
 	if t == nil || t.Other == nil {
 		return false
 	}
-	job := e.Job(model.JobKey{Namespace: r.Namespace, Name: t.Other.Job})
+	job := e.UpstreamJob(r.Namespace, t.Other.Job)
 	if job == nil || job.Deleting || t.CallsJob() && e.CheckWrittenCall(spec, t) != nil {
 		return true
 	}

@@ -232,9 +232,12 @@ func (e *explanation) upstream(since model.Time) {
 	spec := e.job.Version.Spec()
 	unmet, day := e.Awaited(spec)
 	var chain *explanation
-	for i, name := range unmet {
-		j := e.Catalog().Job(model.JobKey{Namespace: e.job.Key.Namespace, Name: name})
-		if j != nil && e.depth < maxChain && i < maxChain && (chain == nil || !chain.troubled()) {
+	for _, name := range unmet[:min(len(unmet), maxChain)] {
+		switch j := e.Catalog().Job(model.JobKey{Namespace: e.job.Key.Namespace, Name: name}); {
+		case e.depth >= maxChain || chain != nil && chain.troubled():
+		case model.IsForeign(name):
+			chain = e.aboutShared(name)
+		case j != nil:
 			chain = e.about(j)
 			chain.explainJob()
 		}

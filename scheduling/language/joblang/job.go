@@ -31,6 +31,7 @@ func jobAttributes() []*Entry {
 		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
 			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).elsewhere(overlapNames),
 		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
+		attr("shared_with", List, `["billing"]`, "The other namespaces whose jobs may follow this job or wait for it."),
 		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
 			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
 		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule."),

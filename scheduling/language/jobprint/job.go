@@ -62,6 +62,7 @@ func (p *printer) jobAttributes(s *model.JobSpec) {
 	p.duration("timeout", s.Timeout)
 	p.duration("expected_duration", s.ExpectedDuration)
 	p.duration("late_after", s.LateAfter)
+	p.List("shared_with", s.SharedWith)
 	p.List("after", s.After)
 	p.Text("after_when", s.AfterWhen)
 	if s.AfterTimezone != s.Timezone {

@@ -38,6 +38,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Description: j.text("description"),
 		Labels:      j.table("labels"),
 		Timeout:     j.duration("timeout"),
+		SharedWith:  j.texts("shared_with", false),
 		After:       j.texts("after", false),
 
 		AfterWhen:     j.word("after_when"),

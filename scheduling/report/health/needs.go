@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -50,11 +51,11 @@ func (h *Health) checkNeeds() api.Finding {
 func (h *Health) judgeUnmet(p *api.Problem, u *needs.Unmet, timetables *cronspec.Cache) string {
 	switch {
 	case u.Kind == model.ProblemUpstreamIdle:
-		upstream := h.View.Catalog().Job(model.JobKey{Namespace: u.Namespace, Name: u.Subject})
+		upstream := h.View.Whole().Catalog().Job(model.KeyIn(u.Namespace, u.Subject))
 		if !upstream.Row.Paused { // it is in shadow mode
 			return model.SeverityWarning
 		}
-		pause := new(h.View.CurrentPause(upstream.Row))
+		pause := new(h.View.Whole().CurrentPause(upstream.Row))
 		table, _ := timetables.Of(upstream.Version) // the firing loop reports an error
 		overdueAt := pause.At.Add(intendedFor)
 		if skipped := table.NextRun(pause.At).Time; skipped != 0 {
@@ -86,13 +87,26 @@ func autoscalerMayMeet(a *model.Autoscale, u *needs.Unmet) bool {
 // runsWithoutSchedule reports whether the removal of a job's schedules seems intended, because the job has run since
 // or the edit is old.
 func (h *Health) runsWithoutSchedule(u *needs.Unmet) bool {
-	j := h.View.Catalog().Job(model.JobKey{Namespace: u.Namespace, Name: u.Subject})
-	latest := fsm.First(h.View.RunsBack(j.Key))
+	j := h.View.Whole().Catalog().Job(model.KeyIn(u.Namespace, u.Subject))
+	latest := fsm.First(h.View.Whole().RunsBack(j.Key))
 	return h.Now > j.Version.CreatedAt.Add(warnAhead) || latest != nil && latest.Version == j.Row.Version
+}
+
+// describeSharedJob is describeUnmet for a need of another namespace's job, of which it must reveal only times and results.
+func (h *Health) describeSharedJob(u *needs.Unmet, jobs string) (text, fix string) {
+	fix = h.text("ask the owner of that job, or change the jobs that need it")
+	if u.Kind == model.ProblemBrokenLink {
+		return h.text("%s cannot use job %s", jobs, u.Subject) + h.text(": ") + u.Detail, fix
+	}
+	return h.text("job %s does not run at present, but is needed by %s", u.Subject, jobs), fix
 }
 
 // describeUnmet describes an unmet need. jobs names the jobs that have it.
 func (h *Health) describeUnmet(u *needs.Unmet, jobs string) (text, fix string) {
+	aboutJobs := []string{model.ProblemBrokenLink, model.ProblemUpstreamIdle, model.ProblemUpstreamUnscheduled}
+	if slices.Contains(aboutJobs, u.Kind) && model.IsForeign(u.Subject) {
+		return h.describeSharedJob(u, jobs)
+	}
 	subject := model.JobKey{Namespace: u.Namespace, Name: u.Subject}
 	switch u.Kind {
 	case model.ProblemNoSecret:

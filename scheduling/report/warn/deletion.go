@@ -35,6 +35,7 @@ func (w *warnings) ofDeletion(s *state, key model.JobKey) {
 		describe("discards its queued backfill", "time", v.QueuedBackfills(key), func(b *model.Backfill) string { return b.Time.Seconds() }),
 	}
 	spec, follows := v.Version(key, job.Version).Spec(), slices.Collect(v.Followers(key))
+	follows = slices.DeleteFunc(follows, func(f *fsm.Follow) bool { return f.Namespace != key.Namespace })
 	for _, name := range spec.After {
 		follows = append(follows, v.Follow(key, name))
 	}

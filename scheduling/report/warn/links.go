@@ -33,7 +33,7 @@ func (w *warnings) ofLinksOf(s *state, key model.JobKey, wanted func(model.Link)
 	}
 	reads := model.ReadsOf(spec)
 	for _, link := range spec.Links() {
-		if !wanted(link) || w.outOfTime() {
+		if link.Foreign || !wanted(link) || w.outOfTime() {
 			continue
 		}
 		for _, text := range s.problemsOf(spec, link, reads) {
@@ -63,7 +63,7 @@ func (s *state) affected() map[model.JobKey]bool {
 	for i := 0; i < len(upstream); i++ {
 		names[upstream[i].Namespace] = append(names[upstream[i].Namespace], upstream[i].Name)
 		for f := range s.before.Followers(upstream[i]) {
-			if key := f.JobKey(); !followed[key] {
+			if key := f.JobKey(); !followed[key] && !model.IsForeign(f.Upstream) {
 				followed[key], affected[key], upstream = true, true, append(upstream, key)
 			}
 		}
@@ -76,6 +76,33 @@ func (s *state) affected() map[model.JobKey]bool {
 		}
 	}
 	return affected
+}
+
+// ofSharing reports the namespaces that use a job, and from which the edit withdraws it. It does not name their jobs,
+// which the author may not be allowed to see.
+func (w *warnings) ofSharing(s *state) {
+	for _, key := range slices.SortedFunc(maps.Keys(s.specs), catalog.CompareKeys) {
+		if !s.changes(key) || s.before.Job(key) == nil {
+			continue
+		}
+		for _, namespace := range s.before.LatestVersion(key).Spec().SharedWith {
+			if !s.spec(key).Admits(namespace) && !w.outOfTime() && s.isUsedFrom(namespace, key) {
+				w.addf("job %s: jobs of the namespace %s follow it or wait for it, and will no longer be able to", key, namespace)
+			}
+		}
+	}
+}
+
+// isUsedFrom reports whether a stored job of another namespace follows a job or waits for it, and still does after the edit.
+func (s *state) isUsedFrom(namespace string, key model.JobKey) bool {
+	users := slices.Collect(s.before.Users(namespace, key.NameIn(namespace)))
+	for f := range s.before.Followers(key) {
+		users = append(users, f.JobKey())
+	}
+	return slices.ContainsFunc(users, func(user model.JobKey) bool {
+		spec := s.spec(user)
+		return user.Namespace == namespace && spec != nil && slices.ContainsFunc(spec.Links(), func(l model.Link) bool { return l.To == key })
+	})
 }
 
 func placeOf(spec *model.JobSpec, link model.Link) string {

@@ -36,6 +36,7 @@ func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found
 	}
 	times = periods.ofTimes(s)
 	links.ofActiveWaits(s)
+	links.ofSharing(s)
 	links.ofLinks(s)
 	loads.ofIncrementalLoads(s)
 	calls.ofCallNodes(s)

@@ -75,6 +75,7 @@ receiver "command" "page" {
 }
 
 job "rare" {
+  shared_with    = ["billing"]
   paused         = true
   late_after     = "2m"
   workspace      = true

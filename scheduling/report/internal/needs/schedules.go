@@ -59,15 +59,15 @@ func (p *predictions) isNeverDue(version *model.JobVersion) bool {
 func (s *surveyor) checkWait(from *model.JobVersion, task *model.Task, to *catalog.Job) {
 	key := wait{from, to.Version, task.Name}
 	failure, known := s.waits[key]
-	if !known {
+	if !known && !model.IsForeign(task.Other.Job) { // the text would describe the other job's blackouts and calendar
 		failure = warn.UnscheduledWait(s.view, from.Spec(), task, to.Version.Spec(), s.now)
 		s.waits[key] = failure
 	}
 	if failure != "" {
-		u := s.add(model.ProblemUnscheduledWait, from.Namespace, to.Key.Name, from.Name)
+		u := s.add(model.ProblemUnscheduledWait, from.Namespace, task.Other.Job, from.Name)
 		u.Detail = cmp.Or(u.Detail, fmt.Sprintf("job %s, task %s: %s", from.JobKey(), task.Name, failure))
 	} else if s.hasLostSchedule(to) {
-		s.add(model.ProblemUpstreamUnscheduled, from.Namespace, to.Key.Name, from.Name)
+		s.add(model.ProblemUpstreamUnscheduled, from.Namespace, task.Other.Job, from.Name)
 	}
 }
 

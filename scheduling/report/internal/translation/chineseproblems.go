@@ -23,6 +23,8 @@ var chineseProblems = Locale{
 	"declare a receiver in that namespace, or set all_namespaces = true in a receiver of the default namespace": "在该命名空间中声明一个通知接收方，或在 default 命名空间的通知接收方中设置 all_namespaces = true",
 	`jobs are failing in a namespace that has no receiver; "rota health" names them`:                            `某个没有通知接收方的命名空间中有作业失败；"rota health" 会列出它们`,
 	"namespace %s has no receiver for its failed or missed work: %s":                                            "命名空间 %s 没有通知接收方来接收失败或错过的工作：%s",
+	"ask the owner of that job, or change the jobs that need it":                                                "请联系该作业的负责人，或修改依赖它的作业",
+	"job %s does not run at present, but is needed by %s":                                                       "作业 %s 目前不运行，但%s需要它",
 	"no job lacks a secret, a node, a pool or another job":                                                      "没有作业缺少机密、节点、资源池或其他作业",
 	"executor app %s is not declared, but is needed by %s":                                                      "执行器应用 %s 未声明，但%s 需要它",
 	"declare the app in a job file, and apply that file":                                                        "请在作业文件中声明该应用，然后应用该文件",

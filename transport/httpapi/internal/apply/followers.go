@@ -71,7 +71,9 @@ func (u *upstreamZones) fill(spec *model.JobSpec) []*model.FieldError {
 // behind returns up to two different zones of the jobs that a job follows, directly or through other followers.
 func (u *upstreamZones) behind(spec *model.JobSpec) (zones []string) {
 	for _, name := range spec.After {
-		zones = append(zones, u.of(model.JobKey{Namespace: spec.Namespace, Name: name})...)
+		if key := model.KeyIn(spec.Namespace, name); !model.IsForeign(name) || u.spec(key).Admits(spec.Namespace) {
+			zones = append(zones, u.of(key)...)
+		}
 	}
 	return twoDifferent(zones)
 }
@@ -81,10 +83,7 @@ func (u *upstreamZones) of(key model.JobKey) []string {
 		return zones
 	}
 	u.found[key] = nil // the request may have a cycle, which Apply refuses
-	spec := u.sent[key]
-	if job := u.view.Job(key); spec == nil && job != nil {
-		spec = u.view.Version(key, job.Version).Spec()
-	}
+	spec := u.spec(key)
 	if spec == nil {
 		return nil
 	}
@@ -97,6 +96,14 @@ func (u *upstreamZones) of(key model.JobKey) []string {
 	}
 	u.found[key] = twoDifferent(zones)
 	return u.found[key]
+}
+
+// spec returns nil if there is no such job.
+func (u *upstreamZones) spec(key model.JobKey) *model.JobSpec {
+	if job := u.view.Job(key); u.sent[key] == nil && job != nil {
+		return u.view.Version(key, job.Version).Spec()
+	}
+	return u.sent[key]
 }
 
 func twoDifferent(zones []string) []string {

@@ -30,7 +30,9 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		}
 		row := lookup.JobOf(a.Lookup.State(v.Watch), job)
 		for f := range v.Watch.Followers(key) {
-			row.FollowedBy = append(row.FollowedBy, f.Job)
+			if v.Watch.UpstreamJob(f.Namespace, f.Upstream) != nil {
+				row.FollowedBy = append(row.FollowedBy, f.JobKey().NameIn(key.Namespace))
+			}
 		}
 		if usedBy {
 			for user := range v.Now.Users(key.Namespace, key.Name) {

@@ -67,6 +67,9 @@ func writeJob(w *app.Output, job *api.Job, now time.Time) {
 	}
 	line("After", model.DescribeAfter(job.After, job.AfterWhen, ""))
 	line("Followed by", strings.Join(job.FollowedBy, ", "))
+	if job.Spec != nil {
+		line("Shared with", strings.Join(job.Spec.SharedWith, ", "))
+	}
 	line("Next", render.TimeWithAge(job.Next, now))
 	if run := job.NextDelayed; run != nil {
 		text := fmt.Sprintf("%s, at %s", run.ID, render.TimeWithAge(run.NotBefore, now))
