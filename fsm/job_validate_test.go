@@ -119,7 +119,7 @@ func TestValidate(t *testing.T) {
 		{"a default off the pattern", func(s *model.JobSpec) { s.Params = []model.Param{{Name: "x", Pattern: "a|b", Default: new("ab")}} }, `param "x" default: "ab" does not match`},
 		{"a pattern that is none", func(s *model.JobSpec) { s.Params = []model.Param{{Name: "x", Pattern: "(", Default: new("ab")}} }, `param "x" pattern: "("`},
 		{"follows itself", func(s *model.JobSpec) { s.After = []string{s.Name} }, `after: the job cannot follow itself`},
-		{"follows a path", func(s *model.JobSpec) { s.After = []string{"../x"} }, `after: name "../x"`},
+		{"follows a path", func(s *model.JobSpec) { s.After = []string{"../x"} }, `after: "../x"`},
 		{"a negative run timeout", func(s *model.JobSpec) { s.Timeout = -1 }, `timeout: `},
 		{"a megabyte of description", func(s *model.JobSpec) { s.Description = strings.Repeat("x", model.MaxSpecBytes) }, "job: its content takes"},
 	} {

@@ -22,7 +22,7 @@ func sharing(t *testing.T) *twoTeams {
 	for name, namespace := range map[string]string{"team": "default", "owner": "shop"} {
 		w.token(model.Token{Name: name, Role: model.RoleOperator, Namespaces: []string{namespace}, Users: []string{"www"}, Isolated: true})
 	}
-	w.putJob(teamJob("shop", "orders", func(s *model.JobSpec) { s.SharedWith = []string{"default"} }), 0)
+	w.putJob(teamJob("shop", "orders", func(s *model.JobSpec) { s.SharedWith, s.Timezone = []string{"default"}, "Europe/Berlin" }), 0)
 	w.putJob(teamJob("shop", "zqjob", func(s *model.JobSpec) { s.SharedWith, s.Timezone = []string{"web"}, "Asia/Tokyo" }), 0)
 	return &twoTeams{world: w}
 }

@@ -111,7 +111,9 @@ func TestWaitOutlastsAnElection(t *testing.T) {
 
 // TestRunOfAnEarlierKey: a repeat says what became of the run that there was.
 func TestRunOfAnEarlierKey(t *testing.T) {
-	serve(t, map[string]http.HandlerFunc{"POST /v1/jobs/nightly/run": answer(201, stateOf(model.RunFailed, true))})
+	earlier := stateOf(model.RunFailed, true)
+	earlier.Repeated = true
+	serve(t, map[string]http.HandlerFunc{"POST /v1/jobs/nightly/run": answer(201, earlier)})
 	got := execute(t.Context(), "", "run", "nightly", "--idempotency-key", "k")
 	if got.code != 0 || !strings.Contains(got.stdout, "Nothing was started") || !strings.Contains(got.stdout, "nightly: failed") {
 		t.Errorf("got %v", got)

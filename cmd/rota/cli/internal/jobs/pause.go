@@ -141,7 +141,7 @@ func describeReleased(a *app.App, calls []api.HeldCall, more int) []string {
 	if len(calls) == 0 {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("The pause has held %s, whose runs can now start:", render.Count(len(calls)+more, "call"))}
+	lines := []string{fmt.Sprintf("Released %s that the pause had held:", render.Count(len(calls)+more, "call"))}
 	for _, call := range calls {
 		line := fmt.Sprintf("  %s  %s  %s", call.RunID, call.Job, a.FormatTime(call.At))
 		for _, name := range slices.Sorted(maps.Keys(call.Params)) {
