@@ -13,7 +13,9 @@ func TestOnlyAdminsChangeAReceiverForAllNamespaces(t *testing.T) {
 	w.token(model.Token{Name: "team", Role: model.RoleOperator, Namespaces: []string{"default"}, Users: []string{"www"}, Isolated: true})
 	w.must(model.OpPutSecret, &fsm.PutSecret{At: start, Namespace: "default", Name: "url", Sealed: []byte("x")})
 	all := model.ReceiverSpec{Name: "ops", Kind: model.ReceiverSlack, URL: "${secrets.url}", AllNamespaces: true}
-	put := func(r model.ReceiverSpec) api.PutJobs { return api.PutJobs{Jobs: []model.JobSpec{}, Receivers: []model.ReceiverSpec{r}} }
+	put := func(r model.ReceiverSpec) api.PutJobs {
+		return api.PutJobs{Jobs: []model.JobSpec{}, Receivers: []model.ReceiverSpec{r}}
+	}
 	wantError(t, w.as("team", "PUT", "/v1/jobs", put(all)), 403, api.CodeForbidden, "covers all namespaces")
 	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", put(all)), 200)
 
