@@ -85,10 +85,7 @@ func (v *View) withinScope(row any) any {
 	case *model.Receiver:
 		namespace = row.Spec.Namespace
 	case *model.Notification:
-		if !v.Scope().Has(row.ReceiverKey().Namespace) {
-			return nil
-		}
-		namespace = row.Namespace
+		return v.visibleNotification(row)
 	case *model.Silence:
 		if namespace = row.Namespace; row.Node != "" || namespace == model.AllNamespaces {
 			return row
@@ -115,6 +112,15 @@ func (v *View) withinScope(row any) any {
 		return nil
 	}
 	return row
+}
+
+// visibleNotification hides a notification unless the view shows both its event and its receiver, which may cover all
+// namespaces.
+func (v *View) visibleNotification(n *model.Notification) any {
+	if v.Scope().Has(n.Namespace) && v.Scope().Has(n.ReceiverKey().Namespace) {
+		return n
+	}
+	return nil
 }
 
 func (v *View) visibleSettings(s *model.Settings) *model.Settings {

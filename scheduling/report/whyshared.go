@@ -20,7 +20,7 @@ func (e *explanation) aboutShared(reference string) *explanation {
 			continue
 		}
 		chain.answer.State = string(r.State)
-		chain.because(chain.causef(causeUpstream, "the latest result of job %s, for %s, is %s", reference, r.RunTime().Seconds(), e.word(string(r.ShownState()))))
+		chain.because(chain.causef(causeUpstream, "the latest result of job %s, for %s, is %s", reference, r.RunTime().Seconds(), e.word(r.ShownState())))
 		break
 	}
 	return chain
