@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"maps"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -77,9 +78,10 @@ func (v *View) SealReport(r *AttemptReport) (err error) {
 	return err
 }
 
-// SealStart seals the parameters of a command that its field Masked describes. The command must name its version.
+// SealStart seals the parameters of a command that are sensitive, or that its field Masked describes. The command must
+// name its version.
 func (v *View) SealStart(cmd *StartRun) (err error) {
-	if cmd.Masked == nil {
+	if cmd.Masked == nil && len(cmd.Params) == 0 {
 		return nil
 	}
 	version := v.Version(cmd.Job, cmd.Version)
@@ -102,6 +104,8 @@ func (v *View) SealCall(d *WaitDecision, job model.JobKey, earlier *model.Run) (
 func (v *View) sealParams(version *model.JobVersion, given map[string]string, schedules model.ScheduleSet, masked *model.MaskedParams) (
 	map[string]string, *model.MaskedParams, error,
 ) {
+	spec := version.Spec()
+	masked = spec.MaskSensitive(given, masked)
 	if masked == nil || !v.seals() {
 		return given, masked, nil
 	}
@@ -110,13 +114,14 @@ func (v *View) sealParams(version *model.JobVersion, given map[string]string, sc
 	if run.Masked == nil {
 		return given, nil, nil
 	}
-	spec := version.Spec()
 	all, err := spec.ResolveLoggedParams(spec.WithScheduleParams(given, schedules))
 	if err != nil {
 		return nil, nil, run.MaskError(err)
 	}
 	sealed := &model.MaskedParams{Shown: run.Masked.Shown, OverlapGroup: spec.OverlapGroupOf(all)}
 	if version.Outline().ReadsTaskLastSuccess {
+		// A digest would let a reader of the log test guesses, and a new password does not select other data.
+		maps.DeleteFunc(all, func(name, _ string) bool { return spec.Param(name).Sensitive })
 		sealed.Digest = model.ParamsDigest(all)
 	}
 	sealed.Sealed, err = v.seal(&sealedValues{Params: run.Masked.Exact, Secrets: run.Masked.Secrets})

@@ -19,6 +19,9 @@ func (v *View) subscribers(key model.JobKey, event string) (receivers []*model.R
 	if v.notifyStats().Receivers == 0 {
 		return nil, nil
 	}
+	if job := v.Job(key); job != nil && job.AdHoc { // the person who has started the command sees its result
+		return nil, nil
+	}
 	for r := range v.ReceiversCovering(key.Namespace) {
 		if spec == nil {
 			if spec = v.currentSpec(key); spec == nil {

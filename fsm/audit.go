@@ -72,6 +72,9 @@ func (c *change) record(name string, command, answer any) {
 	row := &model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)}
 	if c.supports(model.FeatureAuditClasses) {
 		row.Subject = model.ClipWhole(about+detailsOf(command), maxAuditSubject)
+		if name == runCommandName {
+			row.Subject = about // the row is the only record of the command that an erasure keeps
+		}
 		row.Namespaces = joinNamespaces(namespacesOf(&c.View, command))
 	}
 	c.addAudit(row)

@@ -48,6 +48,8 @@ func namespacesOf(v *View, command any) []string {
 		return strings.Fields(cmd.Scope.Namespace) // none for a node
 	case *ExpireSilence:
 		return strings.Fields(v.scopeOfSilence(cmd.ID).Namespace)
+	case *RunCommand:
+		return []string{cmd.Spec.Namespace}
 	case *EraseHistory:
 		return []string{cmd.Job.Namespace}
 	case *PauseMany:

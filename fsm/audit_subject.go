@@ -64,6 +64,8 @@ func subjectOfRunCommand(v *View, command any) string {
 	switch cmd := command.(type) {
 	case *StartRun:
 		return "job " + cmd.Job.String() + ": run " + cmd.ID
+	case *RunCommand:
+		return cmd.subject()
 	case *CancelRun:
 		return v.nameRun(cmd.ID)
 	case *RetryRun:
@@ -117,6 +119,8 @@ func subjectOfOperator(v *View, command any) string {
 		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
 	case *ConfirmDead:
 		return "node " + v.NodeName(cmd.ID)
+	case *SetNodeLabels:
+		return "node " + v.NodeName(cmd.ID) + cmd.details()
 	case *PutSettings:
 		return "settings"
 	case *PauseHandover:
@@ -202,9 +206,15 @@ func detailsOf(command any) string {
 		add(t.Rate != 0, "rate", t.Rate)
 		add(t.ExpiresAt != 0, "expires", t.ExpiresAt.Seconds())
 		add(t.Job != nil, "job", t.Job)
+		add(len(t.Jobs) > 0, "jobs", strings.Join(t.JobNames(), ","))
+		add(len(t.Groups) > 0, "groups", strings.Join(t.Groups, ","))
 		add(len(t.Namespaces) > 0, "namespaces", strings.Join(t.Namespaces, ","))
 		if place := t.Place.String(); place != "" {
 			details = append(details, place)
+		}
+	case *StartRun:
+		if cmd.Selection != nil {
+			details = append(details, "on "+cmd.Selection.String())
 		}
 	case *PutQuota:
 		addLimit("max_weight", cmd.Limits.MaxWeight)

@@ -55,8 +55,12 @@ func (l loadCheck) wasNotChosen(t *model.Task) bool {
 	})
 }
 
-// loaded reports whether the given tasks and their consumers have done all of their work.
+// loaded reports whether the given tasks and their consumers have done all of their work. A run on selected nodes has not,
+// because the other nodes may have data too.
 func (l loadCheck) loaded(first ...*model.Task) bool {
+	if l.run.Selection != nil {
+		return false
+	}
 	steps := l.Steps(first, l.wasNotChosen)
 	l.c.chargeReads(len(steps))
 	for _, t := range steps {

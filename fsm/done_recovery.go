@@ -27,7 +27,7 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 	switch {
 	case r.Recency() < t.FailedFor || !t.Group.Includes(r.Params) || t.Group.ID == "" && !endsStall(stats, r):
 		return recovery{}
-	case r.Side && !v.repeatsSideRun(t, r):
+	case r.IsPartial() && !v.repeatsPartialRun(t, r):
 		return recovery{}
 	}
 	left := &model.Trouble{Group: t.Group, UndoneFrom: t.UndoneFrom}
@@ -58,10 +58,18 @@ func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.SideParams != nil)
 }
 
-// repeatsSideRun reports whether the side run r can end the failure in t. It can if only side runs have failed and the
-// latest had the same parameters, or if the group contains only side runs.
-func (v *View) repeatsSideRun(t *model.Trouble, r *model.Run) bool {
-	return bytes.Equal(t.SideParams, model.ParamsDigest(r.Params)) || !v.Spec(r).HasRegularRunsIn(t.Group)
+// repeatsPartialRun reports whether the partial run r can end the failure in t. It can if only partial runs have failed and
+// the latest had the same parameters and nodes, or if r is for all nodes and the group contains only side runs.
+func (v *View) repeatsPartialRun(t *model.Trouble, r *model.Run) bool {
+	return bytes.Equal(t.SideParams, digestOfPart(r)) || r.Selection == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
+}
+
+// digestOfPart identifies the parameters and the selected nodes of a partial run.
+func digestOfPart(r *model.Run) []byte {
+	if r.Selection == nil {
+		return model.ParamsDigest(r.Params)
+	}
+	return model.ParamsDigest(map[string]string{"": string(model.Marshal([]any{r.Params, r.Selection.Chosen()}))})
 }
 
 // unrepairedTasks returns the failed tasks of a trouble that an ended run of its group has not shown to work.
@@ -80,7 +88,7 @@ func (v *View) handlesFailure(r *model.Run, task string) bool {
 
 // forgetRepairedTasks returns t without the tasks that a run has shown to work, although it does not end the failure.
 func (v *View) forgetRepairedTasks(t *model.Trouble, r *model.Run) *model.Trouble {
-	if len(t.Tasks) == 0 || r.Side || !t.Group.Includes(r.Params) {
+	if len(t.Tasks) == 0 || r.IsPartial() || !t.Group.Includes(r.Params) {
 		return t
 	}
 	left := *t
@@ -94,10 +102,10 @@ func (v *View) noteFailedTasks(t *model.Trouble, r *model.Run) {
 	switch {
 	case !v.supports(model.FeatureDoneRule):
 		return
-	case !r.Side:
+	case !r.IsPartial():
 		t.SideParams = nil
 	case t.FailedInRow == 0 || t.SideParams != nil:
-		t.SideParams = model.ParamsDigest(r.Params)
+		t.SideParams = digestOfPart(r)
 	}
 	t.Tasks = slices.Clone(v.forgetRepairedTasks(t, r).Tasks)
 	for rt := range v.Tasks(r.ID) {

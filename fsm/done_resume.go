@@ -243,6 +243,7 @@ func resumeForRequest(c *change, b *model.Backfill, id string, at model.Time) (d
 		return false
 	}
 	linkBackfill(c, b, r)
+	c.addRequesters(r, b.By)
 	carryOutRetry(c, run, plan, run.Retries+1, armed, behind, at)
 	return true
 }

@@ -37,6 +37,9 @@ func (v *View) startsSideRun(cmd *StartRun, spec *model.JobSpec) bool {
 	if cmd.RetryOf != "" {
 		return v.Run(cmd.RetryOf).Side
 	}
+	if cmd.Selection != nil && v.supports(model.FeatureNodeSelections) {
+		return spec.StartsByItself()
+	}
 	return !cmd.Call && !cmd.Notified && v.isSideRequest(spec, cmd.Params, cmd.Schedules)
 }
 

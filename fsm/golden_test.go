@@ -77,6 +77,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
 	model.OpSetValueKeys:     func() any { return new(SetValueKeys) },
 	model.OpNoteRefusedCall:  func() any { return new(NoteRefusedCall) },
+	model.OpRunCommand:       func() any { return new(RunCommand) },
+	model.OpSetNodeLabels:    func() any { return new(SetNodeLabels) },
 	model.OpEraseHistory:     func() any { return new(EraseHistory) },
 	model.OpDismissFailures:  func() any { return new(DismissFailures) },
 
@@ -245,7 +247,7 @@ var movedFields = map[reflect.Type]map[string]string{
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
+	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive", "Approvers", "ExcludeStarter"},
 	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
 	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
 	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},
@@ -253,10 +255,10 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp",
+		"Selection", "RequestedBy", "Command", "Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp",
 		"FollowedAt", "InheritedZone", "OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "SkippedLoad", "SuccessUnknown", "Again", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait", "ErrorLine",
 	},
-	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
+	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason", "AdHoc"},
 	reflect.TypeFor[model.JobStats](): {
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
 		"SucceededFor", "SucceededBefore", "UncountedSince", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
@@ -278,10 +280,10 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"InheritsZone", "Passed", "Source", "Shadow", "Basis", "KeepPause", "MustBeNew", "Local"},
 	reflect.TypeFor[model.JobSource]():    {"Commit"},
 	reflect.TypeFor[model.JobSpec]():      {"SharedWith", "Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files", "OverlapBy"},
-	reflect.TypeFor[StartRun]():           {"For", "Call", "Hold", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
-	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
+	reflect.TypeFor[StartRun]():           {"Selection", "For", "Call", "Hold", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules", "Again"},
+	reflect.TypeFor[model.Token]():        {"Job", "Jobs", "Groups", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins", "Params"},
-	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem", "Group", "Closed", "UndoneFrom"},
+	reflect.TypeFor[model.Event]():        {"Approval", "Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem", "Group", "Closed", "UndoneFrom"},
 	reflect.TypeFor[model.Condition]():    {"Problem", "Job", "Since", "RecordedAt", "Group", "Closed"},
 	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start", "Refusals", "Part", "Announces"},
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
@@ -304,7 +306,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[RevokeLeases]():            {"At"},
 	reflect.TypeFor[SilentNode]():              {"Stopped", "Wait"},
 	reflect.TypeFor[model.Revocation]():        {"Since", "Wait"},
-	reflect.TypeFor[model.Defaults]():          {"StopAfter", "History"},
+	reflect.TypeFor[model.Defaults]():          {"StopAfter", "History", "Timeout", "Env"},
+	reflect.TypeFor[DecideApproval]():          {"By"},
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Archived", "Jitter", "Moved", "Schedules", "ScheduleDigest"},
@@ -324,7 +327,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.ApplyDeclared]():   {"Apps"},
 	reflect.TypeFor[model.HTTPCall]():        {"Query", "ExpectedBody"},
 	reflect.TypeFor[model.Expr]():            {"Format"},
-	reflect.TypeFor[model.Param]():           {"FreeText"},
+	reflect.TypeFor[model.Param]():           {"FreeText", "Sensitive"},
 	reflect.TypeFor[WaitDecision]():          {"Gate", "SameParams"},
 	reflect.TypeFor[model.MaskedOutput]():    {"SealedOutput", "SealedItems", "Relay"},
 	reflect.TypeFor[model.MaskedParams]():    {"Sealed", "OverlapGroup", "Digest", "Error"},

@@ -119,6 +119,11 @@ func putDefaults(c *change, row *model.NamespaceDefaults, r *model.DeclaredResul
 	if errs := row.Sample().ValidateLogged(false, c.checkName); len(errs) > 0 {
 		return fmt.Errorf("%s: %w", r, errs[0])
 	}
+	if row.Timeout != 0 || len(row.Env) > 0 {
+		if err := c.Settings().CheckFeature(model.FeatureTaskDefaults); err != nil {
+			return fmt.Errorf("%s cannot have timeout or env: %w", r, err)
+		}
+	}
 	old := c.Defaults(row.Namespace)
 	switch {
 	case !row.Empty():

@@ -79,6 +79,9 @@ func checkPut(c *change, p *model.PutJob, at model.Time) error {
 	if job != nil && job.Deleting {
 		return fmt.Errorf("job %s: %w", key, model.ErrDeleting)
 	}
+	if err := checkNotAdHoc(job); err != nil {
+		return err
+	}
 	if p.MustBeNew && job != nil && c.supports(model.FeatureNewJobsOnly) {
 		return model.JobExists(key)
 	}

@@ -412,7 +412,7 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 	if a.rng.IntN(3) == 0 {
 		return model.OpDeleteToken, DeleteToken{a.now, "author", name}
 	}
-	t := model.Token{ID: id, Name: name, Role: model.Roles[a.rng.IntN(3)], Digest: model.TokenDigest(id), ExpiresAt: (a.now + second) * model.Time(a.rng.IntN(2))}
+	t := model.Token{ID: id, Name: name, Role: model.Roles[1+a.rng.IntN(3)], Digest: model.TokenDigest(id), ExpiresAt: (a.now + second) * model.Time(a.rng.IntN(2))}
 	if t.Role == model.RoleOperator {
 		t.Namespaces = []string{model.AllNamespaces, model.DefaultNamespace}[a.rng.IntN(2):]
 	}
@@ -424,6 +424,12 @@ func (a *author) enrollWorker(v *View, id string) (model.Opcode, any) {
 	token := newToken("farm", model.RoleWorker, "web")
 	if v.Token(token.ID) == nil && v.index%24 == 8 {
 		return model.OpPutToken, PutToken{a.now, token}
+	}
+	if worker := v.NodeByName("worker"); worker != nil && v.index%3 == 0 && v.Settings().Supports(model.FeatureNodeSelections) {
+		if v.index%2 == 0 {
+			return model.OpRunCommand, adHocCommand(id, a.now, nil)
+		}
+		return model.OpSetNodeLabels, SetNodeLabels{ID: worker.ID, Set: map[string]string{"rack": id}}
 	}
 	return model.OpRegisterWorker, RegisterWorker{At: a.now, ID: "worker-" + id, Token: token.ID, Worker: workerNamed("worker", 1+v.index%5)}
 }

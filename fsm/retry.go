@@ -78,6 +78,7 @@ func retryRun(c *change, run *model.Run, cmd *RetryRunWithOptions) error {
 	if err != nil {
 		return err
 	}
+	c.addRequesters(plan.run, c.actor.String())
 	carryOutRetry(c, run, plan, cmd.Number, armed, behind, cmd.At)
 	return nil
 }

@@ -28,6 +28,8 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 		case !t.IsApproval() || !was.IsApproval() || rt.State != model.TaskSucceeded:
 		case was.Show(was.Message) != t.Show(t.Message):
 			outdated[t.Name] = "its question has changed"
+		case !slices.Equal(was.Approvers, t.Approvers) || was.ExcludeStarter != t.ExcludeStarter:
+			outdated[t.Name] = "its approvers have changed"
 		case changed != "":
 			outdated[t.Name] = "task " + changed + ", which it guards, has changed"
 		}

@@ -108,6 +108,7 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 		r.RetryWait += c.retryWait(r.StartedAt, r.EndedAt, at)
 		reactivate(c, &r, at)
 	}
+	c.addRequesters(&r, c.actor.String())
 	rt := *old
 	rt.TookOffset -= c.retryWait(rt.StartedAt, rt.EndedAt, at)
 	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, chosen, 0, 0

@@ -262,7 +262,7 @@ func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	if job == nil {
 		return
 	}
-	if job.Deleting {
+	if job = withEndedCommand(c, job, at); job.Deleting {
 		if !c.hasActiveRuns(key) {
 			removeJob(c, job)
 		}

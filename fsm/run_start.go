@@ -46,6 +46,8 @@ type StartRun struct {
 	// For is set if Time is the run.time of a past time of the job. The run then counts for it, unless it has other parameters. It
 	// requires FeatureDoneRule.
 	For *BackfillTime `codec:"fo,omitempty"`
+	// Selection limits the run to some nodes. It has been checked against Version, and requires FeatureNodeSelections.
+	Selection *model.RunSelection `codec:"sel,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -73,7 +75,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if cmd.Version != 0 && cmd.Version != job.Version {
 		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
-	if err := c.checkRoomForRun(cmd); err != nil {
+	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd)); err != nil {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
@@ -120,6 +122,9 @@ func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSp
 		return nil, err
 	}
 	run := c.newRun(job, spec, origin, cmd.ID, cmd.At)
+	if c.supports(model.FeatureNodeSelections) {
+		run.Selection = cmd.Selection
+	}
 	giveParams(run, spec, params, c.maskedParamsOf(cmd))
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
@@ -130,6 +135,9 @@ func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSp
 		run.Overlap = model.OverlapQueue // otherwise the first held run would keep out all others
 	}
 	c.setStarter(run, c.starterOf(cmd))
+	if repeated := c.Run(cmd.RetryOf); repeated != nil {
+		c.addRequesters(run, c.requestersOf(repeated)...)
+	}
 	return run, nil
 }
 
@@ -219,7 +227,7 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 		if v.supports(model.FeatureOriginalTime) {
 			origin.Moved = cmd.Moved
 		}
-		if t := cmd.For; t != nil && v.supports(model.FeatureDoneRule) && !hasOtherParams(spec, cmd.Params, cmd.Schedules) {
+		if t := cmd.For; t != nil && v.supports(model.FeatureDoneRule) && cmd.Selection == nil && !hasOtherParams(spec, cmd.Params, cmd.Schedules) {
 			row := cmp.Or(v.Fire(cmd.Job, t.Time), &model.Fire{})
 			origin = withFollowerTime(model.Origin{Trigger: origin.Trigger, For: t.Time, Jitter: t.Jitter, Moved: cmd.Moved}, row.Upstream)
 			return origin, checkRoomForRequests(cmd.Job, cmp.Or(v.Stats(cmd.Job), &model.JobStats{}).Backfills+1)
@@ -243,12 +251,12 @@ func originAtTime(cmd *StartRun) model.Origin {
 }
 
 // maskedParamsOf returns the masked form of a command's parameters. A retry takes it from the run that it repeats,
-// unless it has sealed them anew.
+// unless it has masked them anew.
 func (v *View) maskedParamsOf(cmd *StartRun) *model.MaskedParams {
 	switch {
 	case !v.supports(model.FeatureMaskedValues):
 		return nil
-	case cmd.RetryOf != "" && !cmd.Masked.IsSealed():
+	case cmd.RetryOf != "" && !cmd.Masked.IsSealed() && (cmd.Masked == nil || !v.supports(model.FeatureSensitiveParams)):
 		return v.Run(cmd.RetryOf).Masked
 	}
 	return cmd.Masked

@@ -489,6 +489,11 @@ func clusterCases() []scaleCase {
 			})}}
 		}},
 		{op: model.OpNoteRefusedCall, name: "one", state: allJobs, command: fixed(NoteRefusedCall{At: later, Job: model.JobKey{Namespace: model.DefaultNamespace, Name: numberedName("j", 0)}})},
+		{op: model.OpRunCommand, name: "one", state: allJobs, command: fixed(adHocCommand("c1", later, nil))},
+		{op: model.OpSetNodeLabels, name: "one", state: noJobs.then(func(s *scaledLab) {
+			s.joinToken("farm")
+			s.must(model.OpRegisterWorker, enrollment(s.now, "w", "farm"))
+		}), command: fixed(SetNodeLabels{ID: "w", Set: map[string]string{"role": "web"}})},
 		// The remaining commands write the settings at most, whatever the size of the state.
 		{op: model.OpSetValueKeys, name: "all", state: noJobs, command: fixed(SetValueKeys{Keys: make([]model.ValueKey, model.MaxValueKeys)})},
 		{op: model.OpKeepPublicKey, name: "one", state: noJobs, command: fixed(KeepPublicKey{Pin: "pin"})},

@@ -150,6 +150,8 @@ var dispatch = makeDispatch(
 	def(model.OpDismissFailures, "dismiss_failures", applyDismissFailures),
 	def(model.OpSetValueKeys, "set_value_keys", applySetValueKeys),
 	def(model.OpNoteRefusedCall, "note_refused_call", applyNoteRefusedCall),
+	def(model.OpRunCommand, runCommandName, applyRunCommand),
+	def(model.OpSetNodeLabels, "set_node_labels", applySetNodeLabels),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -445,7 +445,7 @@ func (s *restoration) endRuns() {
 		}
 	}
 	for j := range s.Jobs(model.JobKey{}) {
-		if j.Deleting {
+		if j = withEndedCommand(s.change, j, s.cmd.At); j.Deleting {
 			removeJob(s.change, j)
 			s.result.Jobs--
 		}

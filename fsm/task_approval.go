@@ -19,6 +19,8 @@ type DecideApproval struct {
 	Attempt int    `codec:"n"`
 	Approve bool   `codec:"a,omitempty"`
 	Comment string `codec:"c,omitempty"`
+	// By is checked against the task's approvers. It requires FeatureApprovers.
+	By *Decider `codec:"by,omitempty"`
 }
 
 // details describes the decision for the audit log.
@@ -37,6 +39,11 @@ func applyDecideApproval(c *change, cmd *DecideApproval) (any, error) {
 	run, old, err := c.runWithTask(cmd.ID, cmd.Task)
 	if err != nil {
 		return nil, err
+	}
+	if spec := c.Spec(run); spec != nil && spec.Task(old.Name).IsApproval() && c.supports(model.FeatureApprovers) {
+		if err := CheckDecider(&c.View, run, spec.Task(old.Name), *cmp.Or(cmd.By, &Decider{}), cmd.Approve); err != nil {
+			return nil, err
+		}
 	}
 	s := c.Shard(run.ID, old.Name, 0)
 	current := s != nil && s.Current.Number == cmd.Attempt
@@ -87,6 +94,9 @@ func notifyApproval(c *change, run *model.Run, s *model.Shard, at model.Time) {
 	describeRun(e, run)
 	e.EventAttempt = &model.EventAttempt{Task: s.Task, Attempt: s.Current.Number, ExitResult: model.ExitResult{ExitCode: -1}}
 	e.Reason, e.Until = s.Wait.Message, s.Wait.Until
+	if c.supports(model.FeatureApprovers) {
+		e.Approval = ApprovalRequest(&c.View, run, c.taskOf(run, s.Task))
+	}
 	identifyEvent(e, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), rowkey.Number(run.CreateIndex))
 	notifyReceivers(c, e)
 }

@@ -108,6 +108,8 @@ type RunQuery struct {
 	StartedBy string
 	// Params holds values that the run's parameters must have, as people see them.
 	Params map[string]string
+	// Only, if set, must accept the run.
+	Only func(*model.Run) bool
 	// After is the last run of the page before. Only CreateIndex and ID count.
 	After *model.Run
 }
@@ -128,7 +130,7 @@ func (q *RunQuery) matches(r Run, node uint64) bool {
 		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
 		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
 		(q.FailureGroup == "" || r.Row.IsFailure() && (q.FailureGroup == AnyFailure || FailureGroup(r.Row) == q.FailureGroup)) &&
-		(q.StartedBy == "" && len(q.Params) == 0 || q.wasRequestedAs(r.Row)) &&
+		(q.StartedBy == "" && len(q.Params) == 0 && q.Only == nil || q.wasRequestedAs(r.Row)) &&
 		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
 }
 
@@ -138,7 +140,7 @@ func (q *RunQuery) wasRequestedAs(r *model.Run) bool {
 			return false
 		}
 	}
-	return q.StartedBy == "" || q.StartedBy == r.StartedBy || q.StartedBy == r.StarterName()
+	return (q.Only == nil || q.Only(r)) && (q.StartedBy == "" || q.StartedBy == r.StartedBy || q.StartedBy == r.StarterName())
 }
 
 func (q *RunQuery) explains(r *model.Run) bool {

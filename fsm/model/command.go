@@ -126,6 +126,9 @@ const (
 
 	OpSetValueKeys    Opcode = 400 // the leader, once it has a key file, and when its first key has changed
 	OpNoteRefusedCall Opcode = 401 // the leader, for an authenticated call that has started no run
+
+	OpRunCommand    Opcode = 410 // rota run -- COMMAND
+	OpSetNodeLabels Opcode = 411 // rota node label
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

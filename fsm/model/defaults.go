@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -19,6 +20,11 @@ type Defaults struct {
 	// StopAfter is the default stop_after of the tasks that start a process or a container, unless they have
 	// on_node_loss = "wait".
 	StopAfter Duration `codec:"sa,omitempty" json:"stop_after,omitempty"`
+	// Timeout is the default timeout of the tasks that run on a node. It does not apply to tasks that only wait.
+	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`
+	// Env holds environment variables for the tasks that start a process or a container. A task's own variables override them
+	// one by one.
+	Env map[string]string `codec:"e,omitempty" json:"env,omitempty"`
 	// History holds the default limits of the jobs' history. A job's own history block overrides them one by one.
 	History History `codec:"h,omitempty" json:"history,omitzero"`
 	// Notify lists the default notify blocks for jobs that have none outside their tasks.
@@ -35,7 +41,8 @@ type NamespaceDefaults struct {
 
 // Empty reports whether no default is set.
 func (d *Defaults) Empty() bool {
-	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && d.StopAfter == 0 && d.History == History{} && len(d.Notify) == 0
+	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && d.StopAfter == 0 && d.Timeout == 0 && len(d.Env) == 0 &&
+		d.History == History{} && len(d.Notify) == 0
 }
 
 // Fill sets the job's unset fields to the defaults. It does not modify the job's existing slices, which may be shared.
@@ -59,16 +66,7 @@ func (d *Defaults) Fill(s *JobSpec) {
 		s.AfterTimezone = cmp.Or(s.AfterTimezone, d.Timezone)
 	}
 	for i := range s.Tasks {
-		t := &s.Tasks[i]
-		if t.DriverKind().Process {
-			t.User = cmp.Or(t.User, d.User)
-		}
-		if t.HasDefaultStopAfter() {
-			t.StopAfter = d.StopAfter
-		}
-		if !t.DriverKind().Instant && !t.OnlyWaits() {
-			t.Retry = cmp.Or(t.Retry, d.Retry)
-		}
+		d.fillTask(&s.Tasks[i])
 	}
 	if s.Notify = slices.Clone(s.Notify); len(s.NotifyOf(false)) == 0 {
 		s.Notify = append(s.Notify, d.notifyFor(s)...)
@@ -77,6 +75,23 @@ func (d *Defaults) Fill(s *JobSpec) {
 		if n := &s.Notify[i]; n.Kind == NotifyExec {
 			n.User = cmp.Or(n.User, d.User)
 		}
+	}
+}
+
+func (d *Defaults) fillTask(t *Task) {
+	if t.DriverKind().Process {
+		t.User = cmp.Or(t.User, d.User)
+	}
+	if t.DriverKind().Process && len(d.Env) > 0 {
+		own := t.Env
+		t.Env = maps.Clone(d.Env)
+		maps.Copy(t.Env, own)
+	}
+	if t.HasDefaultStopAfter() {
+		t.StopAfter = d.StopAfter
+	}
+	if !t.DriverKind().Instant && !t.OnlyWaits() {
+		t.Retry, t.Timeout = cmp.Or(t.Retry, d.Retry), cmp.Or(t.Timeout, d.Timeout)
 	}
 }
 

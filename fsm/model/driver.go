@@ -84,7 +84,7 @@ var drivers = [...]struct {
 		{"job", "Other.Job", 0}, {"task", "Other.Task", 0}, {"time", "Other.Time", TakesReferences},
 	}},
 	{Driver: Driver{Name: DriverApproval, WaitsFor: WaitApproval, NoOutput: true}, attributes: []attribute{
-		{"message", "Message", TakesReferences},
+		{"message", "Message", TakesReferences}, {"approvers", "Approvers", 0}, {"exclude_starter", "ExcludeStarter", 0},
 	}},
 }
 

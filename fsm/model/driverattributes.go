@@ -27,7 +27,7 @@ func (t Takes) Has(form Takes) bool { return t&form == form }
 type attribute struct {
 	// Name is the name in a job file.
 	Name string
-	// field is the path of the field in Task, whose type is string, []string or map[string]string.
+	// field is the path of the field in Task, whose type is bool, string, []string or map[string]string.
 	field string
 	Takes Takes
 }
@@ -72,7 +72,7 @@ func (a *DriverAttribute) Value(t *Task) any {
 	if v.Kind() == reflect.Pointer && !v.IsNil() {
 		v = v.Elem().Field(a.index[1])
 	}
-	if v.IsZero() || v.Len() == 0 {
+	if v.IsZero() || v.Kind() != reflect.Bool && v.Len() == 0 {
 		return nil
 	}
 	return v.Interface()

@@ -26,6 +26,8 @@ var (
 	ErrOverlap = errors.New("another run of this job is active")
 	// ErrQuota means that a namespace has reached a limit of its quota.
 	ErrQuota = errors.New("quota exceeded")
+	// ErrNotApprover means that the caller may not decide about an approval.
+	ErrNotApprover = errors.New("not allowed")
 	// ErrEnded means that the run has already ended.
 	ErrEnded = errors.New("run has already ended")
 	// ErrFormat means that a command was not written, because a node runs a version of rota that could not apply it.

@@ -462,4 +462,14 @@ const (
 	FeatureScripts Feature = 11
 	// FeaturePassedTimes records a time as missed if an update has moved it from the future into the past.
 	FeaturePassedTimes Feature = 11
+	// FeatureNodeSelections lets a person limit a run to some nodes.
+	FeatureNodeSelections Feature = 11
+	// FeatureSensitiveParams allows sensitive in a parameter.
+	FeatureSensitiveParams Feature = 11
+	// FeatureApprovers allows approvers and exclude_starter in a task, and records who has retried a run.
+	FeatureApprovers Feature = 11
+	// FeatureRunners allows the role runner, and groups in a token.
+	FeatureRunners Feature = 11
+	// FeatureTaskDefaults allows timeout and env in the defaults of a namespace.
+	FeatureTaskDefaults Feature = 11
 )

@@ -51,6 +51,8 @@ var specFeatures = []struct {
 	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature)
 	}},
+	{FeatureSensitiveParams, "sensitive in a param", (*JobSpec).HasSensitiveParams},
+	{FeatureApprovers, "approvers or exclude_starter", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.limitsApprovers) }},
 	{FeatureSuccessOrSkipped, `run_if = "success_or_skipped"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.passesSkipped) }},
 	{FeatureTaskLastSuccess, TaskLastSuccessReference, (*JobSpec).ReadsTaskLastSuccess},
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},

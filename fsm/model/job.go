@@ -60,6 +60,8 @@ type Job struct {
 	PausedUntil Time `codec:"pu,omitempty" json:"paused_until,omitzero"`
 	// PauseReason is the reason that was given for the job's individual pause.
 	PauseReason string `codec:"pr,omitempty" json:"pause_reason,omitempty"`
+	// AdHoc is true if the job exists only for the run of an ad hoc command. Lists of jobs omit it.
+	AdHoc bool `codec:"ah,omitempty" json:"ad_hoc,omitempty"`
 }
 
 // SkippedByRestore reports whether a scheduled time lies between the job's backup and its restore, and is not caught
@@ -420,6 +422,11 @@ type Task struct {
 	Other *OtherJob `codec:"oj,omitempty" json:"other,omitempty"`
 	// Message is the text that the approval driver shows to the person who decides.
 	Message string `codec:"ms,omitempty" json:"message,omitempty"`
+	// Approvers lists who may decide about a task of the approval driver: the names of tokens, people as oidc:NAME, and groups
+	// as group:NAME. By default every operator of the namespace may.
+	Approvers []string `codec:"apv,omitempty" json:"approvers,omitempty"`
+	// ExcludeStarter refuses the approval of anyone who has started or retried the run, or a run that called it.
+	ExcludeStarter bool `codec:"xs,omitempty" json:"exclude_starter,omitempty"`
 	// Sensitive hides the output of the task, and masks it and the values derived from it in the tasks that read it.
 	Sensitive bool `codec:"sn,omitempty" json:"sensitive,omitempty"`
 }

@@ -124,6 +124,8 @@ type Event struct {
 	Resolves []Resolved `codec:"rs,omitempty" json:"resolves,omitempty"`
 	// Reminder is true if an earlier event is reported because its problem has outlasted a silence or a repeat interval.
 	Reminder bool `codec:"rm,omitempty" json:"reminder,omitempty"`
+	// Approval describes the request if the event is approval.
+	Approval *ApprovalRequest `codec:"apr,omitempty" json:"approval,omitempty"`
 	// Problem describes the problem if the event is problem, or the recovery from it. If several jobs are affected, job is
 	// one of them.
 	Problem *ProblemDetails `codec:"pb,omitempty" json:"problem,omitempty"`

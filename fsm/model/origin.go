@@ -144,8 +144,11 @@ func (r *Run) ByHand() bool {
 // DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
 // that run. A run for a past time, for another day, or for an event on another node has work of its own. The retry of
 // an old run, or a follower's run for an old time, does not do the work of a newer one, and a side run does not do the
-// regular work. A run that another job has called, or that was given its time, also has work of its own.
+// regular work. A run that another job has called, that was given its time, or that is for other nodes, also has work of its own.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
+	if r.Selection != nil && !r.Selection.Equal(earlier.Selection.Chosen()) {
+		return false
+	}
 	if (r.RetryOf != "" || r.FollowedAt != 0) && r.Recency() < earlier.Recency() || earlier.Caller != nil || r.Side && !earlier.Side {
 		return false
 	}

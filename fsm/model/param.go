@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -35,6 +36,8 @@ type Param struct {
 	Pattern string `codec:"p,omitempty" json:"pattern,omitempty"`
 	// FreeText lets operators and other jobs give any value where the parameter becomes one argument of a program.
 	FreeText bool `codec:"ft,omitempty" json:"free_text,omitempty"`
+	// Sensitive treats the value like a secret: it is sealed in the cluster, and masked wherever it would be shown.
+	Sensitive bool `codec:"sn,omitempty" json:"sensitive,omitempty"`
 }
 
 // Limits of parameters.
@@ -76,7 +79,7 @@ func (s *JobSpec) ResolveParams(given map[string]string) (map[string]string, err
 		if value == "" && p.Required && p.Pattern == "" && len(p.OneOf) == 0 {
 			return errors.New("it is required, but its value is empty")
 		}
-		return p.Check(value)
+		return cmp.Or(p.Check(value), p.checkMaskable(value))
 	})
 }
 

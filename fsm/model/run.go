@@ -232,13 +232,20 @@ type Run struct {
 	// StartedBy identifies who or what started the run: a person, a token, "job NAME" or "node NAME". It is omitted if the
 	// job's own schedule or repeat trigger did, and for runs from before log format 10.
 	StartedBy string `codec:"sb,omitempty" json:"started_by,omitempty"`
+	// RequestedBy lists the other people and tokens that have asked for the run's work: those that have retried it, or have
+	// started or retried a run that it repeats or that called it.
+	RequestedBy []string `codec:"rq,omitempty" json:"requested_by,omitempty"`
+	// Command is the command line of an ad hoc command.
+	Command string `codec:"cmd,omitempty" json:"command,omitempty"`
 	// ApprovedBy lists the first 16 people and tokens that have approved a task of the run.
 	ApprovedBy []string `codec:"ab,omitempty" json:"approved_by,omitempty"`
 	// RetryWait is the total time between the ends of the run and its retries.
 	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
 	// ErrorLine is the error_line of the attempt that has made the run fail.
 	ErrorLine string `codec:"el,omitempty" json:"error_line,omitempty"`
-	// Side is true if a person gave the run other params than the job uses when it starts by itself, or if such a run has
+	// Selection is set if a person has limited the run, or the run that called it, to some nodes.
+	Selection *RunSelection `codec:"sel,omitempty" json:"selection,omitempty"`
+	// Side is true if a person gave the run other params or nodes than the job uses when it starts by itself, or if such a run has
 	// called it. Its success starts no follower, satisfies no wait, and ends no other failure.
 	Side bool `codec:"si,omitempty" json:"side,omitempty"`
 	// Idle is true if the run has succeeded without doing any work, because all of its tasks were skipped. It starts no
@@ -256,6 +263,9 @@ type Run struct {
 
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
+
+// IsPartial reports whether the run does other work than a regular run, or only the part of it on some nodes.
+func (r *Run) IsPartial() bool { return r.Side || r.Selection != nil }
 
 // IsFailure reports whether the run has failed, or had failed before a retry that was cancelled.
 func (r *Run) IsFailure() bool {

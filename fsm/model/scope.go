@@ -15,6 +15,15 @@ func (s Scope) Has(namespace string) bool { return s == nil || slices.Contains(s
 
 // ReadScope returns the namespaces that the token may read. A nil token may read all of them.
 func (t *Token) ReadScope() Scope {
+	if t != nil && t.Role == RoleRunner {
+		scope := Scope{}
+		for _, job := range t.Jobs {
+			if !slices.Contains(scope, job.Namespace) {
+				scope = append(scope, job.Namespace)
+			}
+		}
+		return scope
+	}
 	if t == nil || !t.Isolated || slices.Contains(t.Namespaces, AllNamespaces) {
 		return nil
 	}

@@ -30,6 +30,10 @@ type Token struct {
 	Users []string `codec:"u,omitempty" json:"as,omitempty"`
 	// Job is the only job that a token of the role caller may start.
 	Job *JobKey `codec:"j,omitempty" json:"job,omitempty"`
+	// Jobs lists the jobs that a token of the role runner may see and start.
+	Jobs []JobKey `codec:"js,omitempty" json:"jobs,omitempty"`
+	// Groups lists the groups through which the holder can be an approver.
+	Groups []string `codec:"g,omitempty" json:"groups,omitempty"`
 	// Place is the region, zone and labels of the workers that enroll with a join token.
 	Place *WorkerPlace `codec:"pl,omitempty" json:"place,omitempty"`
 	// Digest is the TokenDigest of the token's secret.
@@ -52,6 +56,8 @@ type Token struct {
 
 // Roles of tokens.
 const (
+	// RoleRunner can start some jobs, and read and cancel its own runs. It requires FeatureRunners.
+	RoleRunner   = "runner"
 	RoleViewer   = "viewer"
 	RoleOperator = "operator"
 	RoleAdmin    = "admin"
@@ -59,8 +65,8 @@ const (
 	RoleCaller = "caller"
 )
 
-// Roles lists the roles of users. Each includes the rights of the previous one.
-var Roles = []string{RoleViewer, RoleOperator, RoleAdmin}
+// Roles lists the roles of users, from the fewest rights to the most.
+var Roles = []string{RoleRunner, RoleViewer, RoleOperator, RoleAdmin}
 
 // AllNamespaces, in a token's list of namespaces, means every namespace.
 const AllNamespaces = "*"
@@ -68,7 +74,7 @@ const AllNamespaces = "*"
 // Limits of tokens.
 const (
 	MaxTokens         = 10_000
-	MaxTokenScopes    = 100       // namespaces, and users
+	MaxTokenScopes    = 100       // each of namespaces, users, jobs and groups
 	MaxTokenRate      = 1_000_000 // requests per second
 	tokenDigestLength = 32
 )
@@ -100,13 +106,13 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 	case t.Job != nil && cmp.Or(checkName(t.Job.Namespace), checkName(t.Job.Name)) != nil:
 		return invalid("%q is not a valid job name", Clip(t.Job.String(), MaxNameLength))
 	case t.Job == nil && t.Role != RoleWorker && !slices.Contains(Roles, t.Role):
-		return invalid("role %q: use one of viewer, operator, admin, worker", Clip(t.Role, 40))
+		return invalid("role %q: use one of runner, viewer, operator, admin, worker", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
 		return invalid("the digest of its secret has %d bytes, but SHA-256 has %d", len(t.Digest), tokenDigestLength)
 	case t.Rate < 0 || t.Rate > MaxTokenRate:
 		return invalid("rate %d: use 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
 	}
-	if problem := t.workerProblem(checkName); problem != "" {
+	if problem := cmp.Or(t.workerProblem(checkName), t.runnerProblem(checkName)); problem != "" {
 		return invalid("%s", problem)
 	}
 	return t.validateRights(checkName, invalid)
@@ -125,6 +131,40 @@ func (t *Token) workerProblem(checkName func(string) error) string {
 		return "a join token gives no access to the API, so it has no rate and no users"
 	}
 	return t.Place.validate(checkName)
+}
+
+// runnerProblem explains why the jobs or the groups of a token are invalid. It returns "" if they are valid.
+func (t *Token) runnerProblem(checkName func(string) error) string {
+	switch {
+	case t.Role == RoleRunner && len(t.Jobs) == 0:
+		return "a runner needs the jobs that it may start"
+	case t.Role == RoleRunner && (t.Isolated || len(t.Namespaces) > 0):
+		return "a runner sees only its jobs, so it has no namespaces and needs no isolation: write each job as NAMESPACE/JOB"
+	case t.Role != RoleRunner && len(t.Jobs) > 0:
+		return "a list of jobs is only for the role runner"
+	case len(t.Groups) > 0 && !slices.Contains(Roles, t.Role):
+		return "a token of the role " + t.Role + " cannot approve anything, so it has no groups"
+	case len(t.Jobs) > MaxTokenScopes || len(t.Groups) > MaxTokenScopes:
+		return fmt.Sprintf("%d jobs and %d groups, at most %d of each", len(t.Jobs), len(t.Groups), MaxTokenScopes)
+	case slices.ContainsFunc(t.Groups, func(group string) bool {
+		return group == "" || len(group) > MaxConstraintValue || strings.HasPrefix(group, GroupPrefix)
+	}):
+		return fmt.Sprintf("the name of a group must have 1 to %d bytes, and is written without %q", MaxConstraintValue, GroupPrefix)
+	}
+	for _, job := range t.Jobs {
+		if cmp.Or(checkName(job.Namespace), checkName(job.Name)) != nil {
+			return fmt.Sprintf("%q is not a valid job name", Clip(job.String(), MaxNameLength))
+		}
+	}
+	return ""
+}
+
+// JobNames returns the names of a runner's jobs.
+func (t *Token) JobNames() (names []string) {
+	for _, job := range t.Jobs {
+		names = append(names, job.String())
+	}
+	return names
 }
 
 // validateRights checks the namespaces and users of a token whose role is valid.
@@ -160,6 +200,9 @@ func (t *Token) validateRights(checkName func(string) error, invalid func(format
 func (t *Token) CheckFormat(s *Settings) error {
 	if t.Role == RoleWorker {
 		return s.CheckFeature(FeatureWorkers)
+	}
+	if len(t.Jobs)+len(t.Groups) > 0 {
+		return s.CheckFeature(FeatureRunners)
 	}
 	if !t.Isolated && t.Rate == 0 {
 		return nil

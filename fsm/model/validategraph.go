@@ -148,6 +148,7 @@ func (v *validator) params(s *JobSpec) {
 		}
 		seen[variable] = true
 		v.param(path, p)
+		v.sensitiveParam(path, s, p)
 		if p.Default == nil && s.StartsByItself() {
 			v.add(path+" default", "a job that starts by itself (schedule, after, repeat, a boot or a path) needs a default for each param")
 		}
@@ -216,7 +217,7 @@ func (p *Param) checkForm(s string) error {
 	switch p.Type {
 	case ParamNumber:
 		if _, err := strconv.ParseFloat(s, 64); err != nil || strings.ContainsAny(s, "xXpP_nN") {
-			return fmt.Errorf("%q: want a number such as 12 or 0.5", s)
+			return fmt.Errorf("%s: want a number such as 12 or 0.5", p.quote(s))
 		}
 	case ParamBool:
 		if s != "true" && s != "false" {
@@ -250,7 +251,7 @@ func (p *Param) Check(s string) error {
 		return fmt.Errorf("pattern %q: %w", p.Pattern, err)
 	}
 	if !re.MatchString(s) {
-		return fmt.Errorf("%q does not match the pattern %q", s, p.Pattern)
+		return fmt.Errorf("%s does not match the pattern %q", p.quote(s), p.Pattern)
 	}
 	return nil
 }

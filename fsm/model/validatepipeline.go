@@ -125,6 +125,7 @@ func (v *validator) codes(path string, t *Task) {
 func (v *validator) waitingTask(path string, t *Task) {
 	switch other := t.Other; {
 	case t.IsApproval():
+		v.approvers(path, t)
 	case other == nil || other.Job == "":
 		v.add(path+" job", `the %s driver needs the name of a job: job = "NAME"`, t.Driver)
 	default:

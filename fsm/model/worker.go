@@ -15,7 +15,7 @@ const RoleWorker = "worker"
 const (
 	// MaxWorkers is the maximum number of workers that a cluster knows, including those that are down or were removed.
 	MaxWorkers = 20_000
-	// MaxWorkerLabelBytes is the maximum size of the labels of a join token. Every worker has a copy.
+	// MaxWorkerLabelBytes is the maximum size of the labels of a worker or a join token.
 	MaxWorkerLabelBytes = 4 << 10
 	// maxWorkerText is the maximum length of each string with which a worker describes itself.
 	maxWorkerText = 128
@@ -149,12 +149,17 @@ func (p *WorkerPlace) validate(checkName func(string) error) string {
 	if badLabelText(p.Zone) || len(p.Zone) > maxWorkerText {
 		return fmt.Sprintf("zone %q: use at most %d bytes of UTF-8 without control characters", Clip(p.Zone, 40), maxWorkerText)
 	}
+	return WorkerLabelsProblem(p.Labels)
+}
+
+// WorkerLabelsProblem returns the reason why a worker cannot have the given labels, or "".
+func WorkerLabelsProblem(labels map[string]string) string {
 	size := 0
-	for _, key := range slices.Sorted(maps.Keys(p.Labels)) {
-		if value := p.Labels[key]; key == "" || badLabelText(key) || badLabelText(value) {
+	for _, key := range slices.Sorted(maps.Keys(labels)) {
+		if value := labels[key]; key == "" || badLabelText(key) || badLabelText(value) {
 			return fmt.Sprintf("label %q: use KEY=VALUE in UTF-8, without control characters", Clip(key+"="+value, 80))
 		}
-		size += len(key) + len(p.Labels[key])
+		size += len(key) + len(labels[key])
 	}
 	if size > MaxWorkerLabelBytes {
 		return fmt.Sprintf("the labels take %d bytes, at most %d are allowed", size, MaxWorkerLabelBytes)

@@ -46,7 +46,7 @@ func (l *Leader) successors(v *fsm.View, n *model.Node, reason string) (items []
 		if cluster == nil {
 			cluster = placement.NewCluster(v, l.facts(), l.Clock.NowIn(v))
 		}
-		p := cluster.Successor(s, l.rules.OfShard(v, s))
+		p := cluster.Successor(s, l.rules.OfShard(v, v.Run(s.RunID), s))
 		if p == nil || len(items) == maxDisplaced {
 			break
 		}

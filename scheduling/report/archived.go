@@ -139,6 +139,9 @@ func (s *State) RepeatCommand(r *model.Run) string {
 			params += " --param " + input.ShellWords(name+"="+r.Params[name])
 		}
 	}
+	if r.Selection != nil {
+		params += " " + input.ShellWords(selectionFlags(r.Selection.Chosen())...)
+	}
 	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
 	if at != 0 && r.State.Ended() && r.State != model.RunSucceeded && !r.Side && !r.ParamsGiven { // the time may be done by now
 		return healCommand(job, at)
@@ -159,4 +162,15 @@ func (s *State) ErasableRuns(jobs model.Selector) int {
 		})
 	}
 	return n
+}
+
+// selectionFlags returns the flags of "rota run" that select some nodes.
+func selectionFlags(s *model.NodeSelection) (flags []string) {
+	for _, name := range s.Names {
+		flags = append(flags, "--node", name)
+	}
+	for _, pair := range s.LabelPairs() {
+		flags = append(flags, "--node-label", pair)
+	}
+	return flags
 }

@@ -74,6 +74,19 @@ func (c *Client) RemoveNode(ctx context.Context, name string, body RemoveNode) (
 	return writeJSON[Node](ctx, c, request{method: http.MethodPost, path: "/v1/nodes/" + url.PathEscape(name) + "/remove"}, body)
 }
 
+// NodeLabels is a request to change some labels of a worker.
+type NodeLabels struct {
+	// Set holds the labels to add or to replace.
+	Set map[string]string `json:"set,omitempty"`
+	// Remove lists the keys of the labels to remove.
+	Remove []string `json:"remove,omitempty"`
+}
+
+// SetNodeLabels changes some labels of a worker.
+func (c *Client) SetNodeLabels(ctx context.Context, name string, body NodeLabels) (Node, error) {
+	return writeJSON[Node](ctx, c, request{method: http.MethodPost, path: "/v1/nodes/" + url.PathEscape(name) + "/labels"}, body)
+}
+
 // ConfirmDead declares that a node's machine is powered off, so that its work starts elsewhere immediately. It fails
 // with CodeConflict if another node can still reach that node.
 func (c *Client) ConfirmDead(ctx context.Context, name string, body ConfirmDead) (Node, error) {

@@ -240,6 +240,8 @@ type RunOptions struct {
 	At   string `json:"at,omitempty"`
 	// Again has the meaning of the same field of [StartRun].
 	Again bool `json:"again,omitempty"`
+	// Nodes has the meaning of the same field of [StartRun].
+	Nodes *model.NodeSelection `json:"nodes,omitempty"`
 	// IdempotencyKey makes the request safe to repeat: the same key returns the same run.
 	IdempotencyKey string `json:"-"`
 }
@@ -250,7 +252,7 @@ func (c *Client) StartRun(ctx context.Context, key model.JobKey, o RunOptions) (
 	if o.IdempotencyKey != "" {
 		r.header[HeaderIdempotencyKey] = []string{o.IdempotencyKey}
 	}
-	if len(o.Params) > 0 || o.Time != "" || o.At != "" {
+	if len(o.Params) > 0 || o.Time != "" || o.At != "" || o.Nodes != nil {
 		return writeJSON[Run](ctx, c, r, o)
 	}
 	return write[Run](ctx, c, r)

@@ -61,6 +61,10 @@ type Identity struct {
 	Isolated bool `json:"isolated,omitempty"`
 	// Job is the only job that a token of the role caller may start.
 	Job *model.JobKey `json:"job,omitempty"`
+	// Jobs lists the jobs that the caller may start as a runner. A person in several groups can have them beside another role.
+	Jobs []model.JobKey `json:"jobs,omitempty"`
+	// Groups lists the groups through which the caller can be an approver.
+	Groups []string `json:"groups,omitempty"`
 	// Rate is the token's own limit in requests per second.
 	Rate int `json:"rate,omitempty"`
 	// Session is true if the caller has signed in, and can therefore sign out.

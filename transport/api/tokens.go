@@ -27,6 +27,10 @@ type CreateToken struct {
 	Users []string `json:"as,omitempty"`
 	// Job is the only job that a token of the role caller may start.
 	Job *model.JobKey `json:"job,omitempty"`
+	// Jobs lists the jobs that a token of the role runner may see and start.
+	Jobs []model.JobKey `json:"jobs,omitempty"`
+	// Groups lists the groups through which the holder can be an approver.
+	Groups []string `json:"groups,omitempty"`
 	// Place is the region, zone and labels of the workers that enroll with a token of the role worker.
 	Place *model.WorkerPlace `json:"place,omitempty"`
 	// ExpiresIn is the lifetime of the token. By default, the token is valid until it is revoked.

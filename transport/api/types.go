@@ -139,6 +139,12 @@ type Task struct {
 	// AskedAgain is true for an approval that has to be given again, because an update of the run has changed its
 	// question or a task after it.
 	AskedAgain bool `json:"asked_again,omitempty"`
+	// Request describes an approval that waits for a decision.
+	Request *model.ApprovalRequest `json:"request,omitempty"`
+	// MayNotApprove explains why the caller may not give that approval. It is omitted if the caller may.
+	MayNotApprove string `json:"may_not_approve,omitempty"`
+	// MayReject is true if the caller may reject that approval.
+	MayReject bool `json:"may_reject,omitempty"`
 	// Duration is how long an ended task took, without the time for which it stood failed before a retry.
 	Duration model.Duration `json:"duration,omitempty"`
 	// Running is the number of shards that are running now.
@@ -148,6 +154,9 @@ type Task struct {
 	// longer match, and no_node if the reason has ended since. It is derived from the current state of the nodes, and is
 	// omitted if the request has brief.
 	Omitted []model.NodeGroup `json:"omitted,omitempty"`
+	// NotReached lists the nodes of a per_node task that have no shard, because it is not their turn yet or the task has stopped
+	// before it. It is omitted if the request has brief.
+	NotReached []string `json:"not_reached,omitempty"`
 	// Items lists the shards of the task. It is omitted if the request has brief.
 	Items []Shard `json:"items,omitempty"`
 }
@@ -300,6 +309,8 @@ type StartRun struct {
 	Again bool `json:"again,omitempty"`
 	// At delays the run until a future time: RFC 3339, a date or a time in the job's time zone, or a duration from now.
 	At string `json:"at,omitempty"`
+	// Nodes limits the run to some of the nodes that the job may use. In a job that starts by itself, such a run is a side run.
+	Nodes *model.NodeSelection `json:"nodes,omitempty"`
 }
 
 // Health is the response of a successful liveness or readiness check.

@@ -85,11 +85,12 @@ func (w *world) as(name, method, path string, body any, header ...string) *httpt
 
 var certified = &tls.ConnectionState{PeerCertificates: []*x509.Certificate{{}}}
 
-// TestRoles walks every route as everybody, and compares with the file.
+// TestRoles tries every route with each role, and compares the results with a file. The requests are about a job and a run
+// of the default namespace. The runner has started that run. A column with * is for another job or another namespace.
 func TestRoles(t *testing.T) {
 	var list strings.Builder
 	w, _ := secured(t)
-	fmt.Fprintf(&list, "%-6s %-56s %-8s %-8s %-8s %-8s %-8s %s\n", "", "", "nobody", "viewer", "operator", "--as", "admin", "node")
+	fmt.Fprintf(&list, "%-6s %-56s %-8s %-8s %-8s %-8s %-8s %-8s %-8s %-8s %s\n", "", "", "nobody", "runner", "runner*", "viewer", "operator", "--as", "--as*", "admin", "node")
 	rows := append(w.api.table(), route{method: "GET", path: "/x", needs: auth.Viewers}, route{method: "PUT", path: "/v1/runs", needs: auth.Viewers})
 	slices.SortFunc(rows, func(a, b route) int { return strings.Compare(a.path+a.method, b.path+b.method) })
 	for _, row := range rows {
@@ -97,7 +98,7 @@ func TestRoles(t *testing.T) {
 			t.Errorf("%s %s has no role", row.method, row.path)
 		}
 		fmt.Fprintf(&list, "%-6s %-56s", row.method, row.path)
-		for _, who := range []string{"", "viewer", "operator", "applier", "admin", "node"} {
+		for _, who := range []string{"", "runner", "neighbor", "viewer", "operator", "applier", "outsider", "admin", "node"} {
 			fmt.Fprintf(&list, " %-8s", tryRoute(t, row, who))
 		}
 		list.WriteString("\n")
@@ -121,11 +122,19 @@ func TestRoles(t *testing.T) {
 // tryRoute returns whether somebody may use a route.
 func tryRoute(t *testing.T, row route, who string) string {
 	w, _ := secured(t)
+	w.runner("runner", key("x"))
+	w.runner("neighbor", key("y"))
+	w.token(model.Token{Name: "outsider", Role: model.RoleOperator, Namespaces: []string{"web"}, Users: []string{"www"}, Isolated: true})
+	w.putJob(spec("x"), 0)
+	const run = "01JN0000000000000000000001"
+	if _, _, err := w.applyBy(&model.Actor{Kind: model.ActorToken, Name: "runner"}, model.OpStartRun, &fsm.StartRun{At: start, ID: run, Job: key("x")}); err != nil {
+		t.Fatal(err)
+	}
 	method := strings.Replace(row.method, "GET", "HEAD", 1) // which ends
 	if row.method == anyMethod {
 		method = "POST"
 	}
-	path := strings.NewReplacer("{$}", "", "{name}", "x", "{id}", "01AAAAAA", "{run}", "x", "{task}", "x", "{shard}", "0", "{attempt}", "1").Replace(row.path)
+	path := strings.NewReplacer("{$}", "", "{name}", "x", "{id}", run, "{run}", "x", "{task}", "x", "{shard}", "0", "{attempt}", "1").Replace(row.path)
 	r := request(t, method, path, nil)
 	switch who {
 	case "":
@@ -147,6 +156,10 @@ func tryRoute(t *testing.T, row route, who string) string {
 			t.Errorf("%s %s: %d with WWW-Authenticate %q", method, path, rec.Code, rec.Header().Get("WWW-Authenticate"))
 		}
 		return fmt.Sprint(rec.Code)
+	case 404:
+		if who == "neighbor" || who == "outsider" {
+			return "404"
+		}
 	}
 	return "yes"
 }

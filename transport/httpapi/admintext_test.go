@@ -51,7 +51,7 @@ func TestOnlyAdminsReadAdminText(t *testing.T) {
 	w.failWithPasswords()
 	paths := []string{"/v1/events?index=0", "/v1/events?index=0&kinds=node,notification,audit", "/v1/health?lang=zh"}
 	for _, r := range w.api.table() {
-		if r.method == "GET" && r.needs == auth.Viewers {
+		if r.method == "GET" && (r.needs == auth.Viewers || r.needs == auth.Runners) {
 			paths = append(paths, fillPath(r.path, "job", w.own))
 		}
 	}

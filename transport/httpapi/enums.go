@@ -20,7 +20,7 @@ var (
 	nodeHealths  = stringsOf([]model.Health{model.HealthOK, model.HealthSuspect, model.HealthDown})
 	notifyKinds  = []string{model.NotifyWebhook, model.NotifyExec, model.NotifyJob}
 	sourceForms  = []string{api.FormBlock, api.FormSpec}
-	tokenRoles   = []string{model.RoleViewer, model.RoleOperator, model.RoleAdmin, model.RoleCaller, model.RoleWorker}
+	tokenRoles   = []string{model.RoleRunner, model.RoleViewer, model.RoleOperator, model.RoleAdmin, model.RoleCaller, model.RoleWorker}
 	fireOutcomes = []string{model.OutcomeRan, model.OutcomeSkipped}
 	fireStates   = orEmpty(slices.Concat(stringsOf(model.RunStates()), fireOutcomes, []string{api.StateHealed}))
 	taskStates   = []model.TaskState{

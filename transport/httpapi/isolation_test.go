@@ -106,7 +106,7 @@ func TestIsolatedTokensReadOnlyTheirNamespaces(t *testing.T) {
 	w.lenient = true
 	paths := []string{"/v1/events?index=0", "/v1/events?index=0&kinds=run,fire,job,node,pool,notification,audit", "/v1/nodes/n2/details", "/v1/runs/01JN0000000000000000000103/why"}
 	for _, r := range w.api.table() {
-		if r.method != "GET" || r.needs != auth.Viewers {
+		if r.method != "GET" || r.needs != auth.Viewers && r.needs != auth.Runners {
 			continue
 		}
 		path := fillPath(r.path, "job", w.own)

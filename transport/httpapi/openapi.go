@@ -225,6 +225,8 @@ func securityFor(needs auth.Role) []map[string][]string {
 		return []map[string][]string{}
 	case auth.Callers:
 		name = model.RoleCaller
+	case auth.Runners:
+		name = model.RoleRunner
 	case auth.Viewers:
 		name = model.RoleViewer
 	case auth.Operators, auth.Appliers:

@@ -109,6 +109,8 @@ var parameters = map[string]parameter{
 	"undone":          {false, "Run for the times that have failed, were cancelled on request or were missed, instead of the skipped times. It cannot be combined with reason."},
 	"node:history":    {"", "Select only events that name this node."},
 	"node:run":        {"", "Select only runs with an attempt that started on the node with this name or ID."},
+	"node:selection":  {[]string{}, "Select only the nodes with these names."},
+	"node_label":      {[]string{}, "Select only nodes that have all of these labels, each as key=value."},
 	"node:top":        {"", "Select only the shards on the node with this name or ID."},
 	"offset:due":      {0, "The number of jobs to skip, at most 100,000."},
 	"offset:log":      {int64(0), "Return a part of the output that begins at this byte offset. This requires a single stream."},

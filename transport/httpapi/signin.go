@@ -59,7 +59,7 @@ func (a *API) browserRoutes() []route {
 		{"GET", api.LoginCallbackPath, auth.Anybody, a.signIn.Callback, about{}},
 		{"GET", api.LoginCLIPath, auth.Anybody, a.signIn.StartCLI, about{}},
 		{"POST", api.LoginCLIPath, auth.Anybody, a.signIn.FinishCLI, about{}},
-		{"POST", api.LogoutPath, auth.Viewers, a.signIn.Logout, about{}},
+		{"POST", api.LogoutPath, auth.Runners, a.signIn.Logout, about{}},
 		{"GET", "/ui", auth.Anybody, redirectToUI, about{}},
 	}
 }

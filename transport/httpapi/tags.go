@@ -14,7 +14,7 @@ var tags = []tag{
 	{"jobs", "Apply, inspect, pause and delete jobs, and manage their versions.",
 		"/v1/jobs /v1/pause /v1/resume /v1/dry-run /v1/print /v1/assist /v1/plan /v1/import /v1/defaults /v1/inventory"},
 	{"runs", "Start, inspect, cancel and retry runs, and read their output.",
-		"/v1/runs /v1/outdated-runs /v1/jobs/{name}/run /v1/jobs/{name}/call"},
+		"/v1/runs /v1/commands /v1/outdated-runs /v1/jobs/{name}/run /v1/jobs/{name}/call"},
 	{"executors", "List the XXL-JOB executors that run handlers inside applications, and manage their apps.", "/v1/executors /v1/executor-apps"},
 	{"schedules", "Preview scheduled times, and manage calendars of working days.",
 		"/v1/upcoming /v1/cron /v1/timezones /v1/calendars /v1/jobs/{name}/times /v1/jobs/{name}/calendar"},

@@ -79,6 +79,8 @@ func defaultsBlock() *Entry {
 		attr("user", String, `"etl"`, "The user of tasks that have none."),
 		attr("overlap", String, `"queue"`, "The overlap policy of jobs that have none."),
 		attr("stop_after", Duration, `"5m"`, "How long a process continues without contact to the cluster."),
+		attr("timeout", Duration, `"6h"`, "The timeout of tasks that have none and run on a node."),
+		attr("env", Map, `{ TZ = "UTC" }`, "Environment variables for all tasks that start a process or a container."),
 		retryBlock(), historyBlock(), notifyBlock(),
 	).elsewhere("default_args")
 }

@@ -93,6 +93,7 @@ func paramBlock() *Entry {
 		attr("one_of", List, `["test", "prod"]`, "The allowed values.").elsewhere("options choices enum values allowed allowed_values"),
 		attr("pattern", String, `"[a-z]+"`, "A regular expression (RE2) that the whole value must match.").elsewhere("regex validation"),
 		attr("free_text", Bool, `true`, "If true, operators may give any value as an argument, including one that begins with -.").byDefault("false"),
+		attr("sensitive", Bool, `true`, "If true, the value is sealed and masked like a secret.").byDefault("false").elsewhere("secret secure password"),
 		attr("description", String, `"the day to report on"`, "An explanation for people."),
 	).elsewhere("parameterized parameter parameters params input inputs variable workflow_dispatch meta_required")
 }

@@ -112,6 +112,10 @@ func driverAttributes() []*Entry {
 			attr("task", String, `"load"`, "The task of the other job to wait for.").byDefault("the whole run").elsewhere("external_task_id"),
 			attr("time", String, `dateadd(run.time, -1, "day")`, "The run.time of the awaited run.").byDefault("run.time").elsewhere("execution_delta"),
 			attr("message", String, `"Deploy to production?"`, "The question for the person who decides.").elsewhere("prompt"),
+			attr("approvers", List, `["group:leads", "oidc:ann@example.com"]`, "The tokens, people and groups that may decide.").
+				byDefault("every operator").elsewhere("reviewers submitter assigned_users"),
+			attr("exclude_starter", Bool, `true`, "If true, nobody who has started or retried the run may approve it.").
+				byDefault("false").elsewhere("prevent_self_review"),
 		),
 	)
 }

@@ -14,6 +14,8 @@ func (p *printer) defaults(d *model.Defaults) {
 		p.Text("user", d.User)
 		p.Text("overlap", d.Overlap)
 		p.duration("stop_after", d.StopAfter)
+		p.duration("timeout", d.Timeout)
+		p.table("env", d.Env, references(&model.Task{}))
 		p.retry(d.Retry)
 		p.history(d.History)
 		for i := range d.Notify {

@@ -146,6 +146,7 @@ func (p *printer) param(param *model.Param) {
 	p.List("one_of", param.OneOf)
 	p.Text("pattern", param.Pattern)
 	p.Flag("free_text", param.FreeText)
+	p.Flag("sensitive", param.Sensitive)
 }
 
 // placing writes the blocks of a job or a task that choose nodes.

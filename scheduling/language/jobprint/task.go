@@ -47,6 +47,8 @@ func (p *printer) work(t *model.Task, refs syntax) {
 			continue
 		}
 		switch value := value.(type) {
+		case bool:
+			p.Flag(a.Name, value)
 		case string:
 			p.template(a.Name, value, form)
 		case []string:

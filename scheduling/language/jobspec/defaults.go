@@ -49,6 +49,7 @@ func defaultsIn(parent *fields) (found fileDefaults) {
 func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
 	f := parent.child(block)
 	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap"), StopAfter: f.duration("stop_after")}
+	d.Timeout, d.Env = f.duration("timeout"), f.defaultEnv()
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
 		switch first := owners[inner.Type]; {
@@ -101,7 +102,7 @@ func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
 
 // inheritedBy returns the defaults that would make of a job, as written, the one that is stored, if any can.
 func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
-	d := &model.Defaults{Overlap: stored.RunOverlap, History: stored.History, Notify: stored.NotifyOf(false)}
+	d := &model.Defaults{Overlap: stored.RunOverlap, History: stored.History, Notify: stored.NotifyOf(false), Env: map[string]string{}}
 	if written.AfterTimezone == "" {
 		d.Timezone = stored.AfterTimezone
 	}
@@ -117,6 +118,14 @@ func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
 		}
 	}
 	for i := range min(len(written.Tasks), len(stored.Tasks)) {
+		if written.Tasks[i].Timeout == 0 {
+			d.Timeout = cmp.Or(d.Timeout, stored.Tasks[i].Timeout)
+		}
+		for name, value := range stored.Tasks[i].Env {
+			if _, isOwn := written.Tasks[i].Env[name]; !isOwn {
+				d.Env[name] = value
+			}
+		}
 		if written.Tasks[i].User == "" {
 			d.User = cmp.Or(d.User, stored.Tasks[i].User)
 		}

@@ -33,6 +33,8 @@ func (f *taskBlock) decodeDriver(task *model.Task) {
 
 func (f *taskBlock) decodeAttribute(a *model.DriverAttribute, task *model.Task) {
 	switch field := a.Field(task).(type) {
+	case *bool:
+		*field = f.flag(a.Name)
 	case *map[string]string:
 		*field = f.mergedTable(a.Name)
 	case *[]string:

@@ -28,6 +28,7 @@ func (j *jobBlock) decodeParam(block *hcl.Block) {
 		OneOf:       f.texts("one_of", true),
 		Pattern:     f.text("pattern"),
 		FreeText:    f.flag("free_text"),
+		Sensitive:   f.flag("sensitive"),
 	}
 	if !f.ok() { // whether the default fits the rest is then unknown
 		f.fail("default")

@@ -78,9 +78,14 @@ func (f *fields) codes(name string) (codes []int) {
 
 // decodeTaskDefaults reads the attributes of a job that are defaults for its tasks.
 func (j *jobBlock) decodeTaskDefaults() {
-	j.refs = &runRefs{texts: []string{"env"}, escape: model.EscapeText}
-	j.taskEnv, j.taskShell = j.table("env"), j.text("shell")
+	j.taskEnv, j.taskShell = j.defaultEnv(), j.text("shell")
 	j.noOutputCopy = j.has("copy_output") && !j.flag("copy_output")
+}
+
+// defaultEnv reads the attribute env of a block that supplies it to tasks.
+func (f *fields) defaultEnv() map[string]string {
+	f.refs = &runRefs{texts: []string{"env"}, escape: model.EscapeText}
+	return f.table("env")
 }
 
 // inherit gives a task the defaults of its job.

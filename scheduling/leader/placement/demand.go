@@ -44,7 +44,7 @@ func (d *Demand) Helps(s *model.Shard) bool {
 	case !run.Opened && !d.view.ConditionMet(run): // it would wait on the machine
 		return false
 	}
-	key := fitKey{d.rules.OfShard(d.view, s), s.Weight}
+	key := fitKey{d.rules.OfShard(d.view, run, s), s.Weight}
 	fits, known := d.fits[key]
 	if !known {
 		for _, n := range d.nodes {

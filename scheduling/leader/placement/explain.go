@@ -78,7 +78,7 @@ func (e *Explainer) reserveRoom() {
 }
 
 func (e *Explainer) request(run *model.Run, s *model.Shard, start model.Time) *Request {
-	s, rules := e.cluster.withAwaitedNode(run, s, e.rules.OfShard(e.view, s))
+	s, rules := e.cluster.withAwaitedNode(run, s, e.rules.OfShard(e.view, run, s))
 	return e.cluster.requestFor(e.view, run, s, rules, start)
 }
 

@@ -105,7 +105,7 @@ func FindAlternatives(v *fsm.View, ready Readiness, batch *fsm.ReportAttempts) {
 			c, rules = readyNodes(v, ready, batch.At), NewRuleBook()
 		}
 		run := v.Run(s.RunID)
-		r := c.requestFor(v, run, s, rules.OfShard(v, s), batch.At)
+		r := c.requestFor(v, run, s, rules.OfShard(v, run, s), batch.At)
 		if r.atWorkspace && mayLeaveWorkspace(v, run, batch.Node, report) {
 			r.Only = s.NodeID
 		}

@@ -19,10 +19,10 @@ const leftOutAfter = 5 * time.Second
 const restartTime = 10 * time.Second
 
 // cutFor returns the nodes that the per_node task of a shard is cut for; none while no node that may take it can work.
-// Nodes that have left, or that a person has taken out of use, never count. A node that is only suspect holds up the
+// Nodes that have left never count, nor do unnamed ones that are out of service. A node that is only suspect holds up the
 // cut until it is back or left out, for at most leftOutAfter past the shard's time.
 func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
-	cut, working := fsm.Cut{AttemptRef: s.Ref()}, 0
+	cut, working := fsm.Cut{AttemptRef: s.Ref(), LeftOut: missingNames(c.view, rules)}, 0
 	rule, rank := c.shardsOf(s)
 	skips := rule == nil || rule.SkipsAbsent()
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
@@ -68,9 +68,11 @@ func (c *Cluster) hasDrainedNode(rules *Rules, weight int) bool {
 	return false
 }
 
-// getsShard reports whether a node belongs to a per_node task, whether or not it is available.
+// getsShard reports whether a node belongs to a per_node task, whether or not it is available. A node that a person has
+// named for the run belongs to it even if it has been taken out of service since, so that the run cannot succeed without it.
 func getsShard(n *model.Node, rules *Rules, weight int) bool {
-	return !OutOfService(n) && mayEverTake(n, rules, weight)
+	isNamed := rules != nil && len(rules.named) > 0 && n.Status != model.NodeLeft
+	return (isNamed || !OutOfService(n)) && mayEverTake(n, rules, weight)
 }
 
 // mustCutAgain reports whether a shard is an unstarted gate that none of the nodes of its cut can take. Its task then waits
@@ -225,7 +227,7 @@ func (b *RuleBook) WhyNotCalled(v *fsm.View, s *model.Shard) (why string, exclud
 	if s.NodeID == "" {
 		return "", false
 	}
-	switch n, rules := v.Node(s.NodeID), b.OfShard(v, s).inAnyFormat(); {
+	switch n, rules := v.Node(s.NodeID), b.OfShard(v, v.Run(s.RunID), s).inAnyFormat(); {
 	case n == nil || n.Status == model.NodeLeft:
 		return "its node has left the cluster", false
 	case !mayEverTake(n, rules, s.Weight):

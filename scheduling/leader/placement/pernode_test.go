@@ -25,7 +25,7 @@ func TestAnOlderWorkerIsNotOmittedSilently(t *testing.T) {
 		}
 		s.Put(noon, specIn("web", "host", nil), spec)
 		v, first := s.Store.Read(), &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: "main", Weight: 1}
-		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, first))
+		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, nil, first))
 		if len(cut.Nodes) != c.nodes || len(cut.LeftOut) != 2-c.nodes {
 			t.Errorf("%+v: the task has the nodes %v, and leaves out %v", c, cut.Nodes, cut.LeftOut)
 		}
@@ -57,7 +57,7 @@ func TestARollingTaskStartsOnItsFirstAvailableNode(t *testing.T) {
 			return 0
 		}}
 		v, gate := s.Store.Read(), &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: spec.Tasks[0].Name, Weight: 1, Among: all}
-		request := NewCluster(v, facts, noon).requestFor(v, &model.Run{}, gate, NewRuleBook().OfShard(v, gate), noon)
+		request := NewCluster(v, facts, noon).requestFor(v, &model.Run{}, gate, NewRuleBook().OfShard(v, nil, gate), noon)
 		if !slices.Equal(request.Among, c.want) {
 			t.Errorf("%s: the task may start on %v, want %v", name, request.Among, c.want)
 		}
@@ -87,7 +87,7 @@ func TestACutReportsADrainedNode(t *testing.T) {
 		spec.Tasks[0].Shards = &model.Shards{PerNode: true, Items: c.items}
 		s.Put(noon, spec)
 		v, first := s.Store.Read(), &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: spec.Tasks[0].Name, Weight: 1}
-		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, first))
+		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, nil, first))
 		if len(cut.Nodes) == 0 || cut.OmitsDrained != c.want {
 			t.Errorf("%s: the cut is %+v", name, cut)
 		}

@@ -59,7 +59,7 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			p.Waiting = true
 			continue
 		}
-		s, rules := cluster.withAwaitedNode(run, s, pl.Rules.OfShard(snapshot, s))
+		s, rules := cluster.withAwaitedNode(run, s, pl.Rules.OfShard(snapshot, run, s))
 		task := ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}
 		if full.now(run, s, rules, now) || !cluster.faults && full.forBase(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
 			p.Waiting = true

@@ -31,6 +31,8 @@ type Rules struct {
 	// then the weight of the heaviest of them, if that exceeds the task's own.
 	workspace   bool
 	minCapacity int
+	// named lists the nodes that a person has selected by name.
+	named []string
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }
@@ -97,6 +99,8 @@ type RuleBook struct {
 	compiled map[bookKey]compiledRules
 	// shared holds one instance of the rules that tasks have in common, so that they also share the caches of a snapshot.
 	shared map[sharedKey]*Rules
+	// narrowed holds the rules of the runs that have a selection of nodes.
+	narrowed map[narrowedKey]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
 	// of a run, and their shards, come one after the other.
 	last        versionKey
@@ -139,7 +143,7 @@ type bookKey struct {
 
 // NewRuleBook returns a book without rules.
 func NewRuleBook() *RuleBook {
-	return &RuleBook{compiled: map[bookKey]compiledRules{}, shared: map[sharedKey]*Rules{}}
+	return &RuleBook{compiled: map[bookKey]compiledRules{}, shared: map[sharedKey]*Rules{}, narrowed: map[narrowedKey]*Rules{}}
 }
 
 // share returns the book's instance of rules that are equal for several tasks, and sets the base of rules that are not plain.
@@ -166,10 +170,14 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 	return b.lookUp(v, bookKey{ruleKey: ruleKey{versionKey{job, version}, task}})
 }
 
-// OfShard returns the rules of a shard. An opener starts no process, so it has no requirements unless it chooses the
-// node of a workspace.
-func (b *RuleBook) OfShard(v *fsm.View, s *model.Shard) *Rules {
-	return b.lookUp(v, bookKey{ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}, s.Opener && !s.InWorkspace})
+// OfShard returns the rules of a shard of a run, which may be nil. An opener starts no process, so it has no requirements
+// unless it chooses the node of a workspace. It still goes to a selected node, because the run lists the node as its own.
+func (b *RuleBook) OfShard(v *fsm.View, run *model.Run, s *model.Shard) *Rules {
+	rules := b.lookUp(v, bookKey{ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}, s.Opener && !s.InWorkspace})
+	if rules == nil || run == nil || !run.Selection.AppliesTo(s.Job, s.Task) {
+		return rules
+	}
+	return b.narrow(rules, run.Selection)
 }
 
 func (b *RuleBook) lookUp(v *fsm.View, key bookKey) *Rules {
@@ -205,11 +213,8 @@ func (b *RuleBook) compile(key bookKey, content *model.JobVersion, spec *model.J
 		kind.serversOnly = t.DriverKind().ServersOnly
 		return b.share(&Rules{kind: kind, plain: true})
 	}
-	if spec.UsesWorkspace(t) {
-		return b.share(compileWorkspaceRules(b.kind, spec, t, b.needs))
-	}
-	if asks(t) || t.Shards.Empty() { // an empty task runs nothing, so the constraints of its job do not apply to it
-		return b.share(compileRulesAs(b.kind, spec, t))
+	if spec.UsesWorkspace(t) || asks(t) || t.Shards.Empty() { // an empty task runs nothing, so the constraints of its job do not apply to it
+		return b.share(rulesOfTask(b.kind, spec, t, b.needs))
 	}
 	key.task = ""
 	if found, known := b.compiled[key]; known && found.from == content {
@@ -218,6 +223,14 @@ func (b *RuleBook) compile(key bookKey, content *model.JobVersion, spec *model.J
 	rules := b.share(compileRulesAs(b.kind, spec, t))
 	b.keep(key, compiledRules{content, rules})
 	return rules
+}
+
+// rulesOfTask returns the rules of a task, which include those of its workspace if it uses one.
+func rulesOfTask(kind jobKind, spec *model.JobSpec, t *model.Task, needs *workspaceNeeds) *Rules {
+	if spec.UsesWorkspace(t) {
+		return compileWorkspaceRules(kind, spec, t, needs)
+	}
+	return compileRulesAs(kind, spec, t)
 }
 
 // asks reports whether a task asks more of its nodes than its job does.

@@ -3,7 +3,9 @@ package send
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -158,12 +160,33 @@ func (b *Batch) approvalNote(en *entry) *note {
 	if e.Reason != "" {
 		n.facts = append(n.facts, en.labelled("Message", e.Reason))
 	}
+	n.facts = append(n.facts, en.requestFacts(e.Approval)...)
 	n.facts = append(n.facts, en.labelled("To approve", decisionCommand("approve", e)), en.labelled("To reject", decisionCommand("reject", e)),
 		en.labelled("Task", en.taskOf(e.EventAttempt)))
 	if e.Until != 0 {
 		n.facts = append(n.facts, en.labelled("Times out", en.timeOf(e.Until)))
 	}
 	return n
+}
+
+// requestFacts says who has asked for what, and who may decide. request may be nil.
+func (en *entry) requestFacts(request *model.ApprovalRequest) (facts []string) {
+	if request == nil {
+		return nil
+	}
+	var params []string
+	for _, name := range slices.Sorted(maps.Keys(request.Params)) {
+		params = append(params, name+"="+strconv.Quote(request.Params[name]))
+	}
+	for _, fact := range [][2]string{
+		{"Started by", strings.Join(request.RequestedBy, ", ")}, {"Params", strings.Join(params, ", ")},
+		{"Nodes", cmp.Or(request.Nodes, &model.NodeSelection{}).String()}, {"Approvers", strings.Join(request.Approvers, ", ")},
+	} {
+		if fact[1] != "" {
+			facts = append(facts, en.labelled(fact[0], model.Abridged(fact[1], model.MaxErrorText)))
+		}
+	}
+	return facts
 }
 
 func decisionCommand(verb string, e *model.Event) string {

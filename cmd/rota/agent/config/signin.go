@@ -40,6 +40,7 @@ type OIDCGroup struct {
 	Namespaces []string `hcl:"namespaces,optional"`
 	Users      []string `hcl:"as,optional"`
 	Isolated   bool     `hcl:"isolated,optional"`
+	Jobs       []string `hcl:"jobs,optional"`
 }
 
 // provider returns the settings of the block, without reading the files that it names.
@@ -52,6 +53,9 @@ func (o *OIDCConfig) provider() *httpapi.OIDC {
 		group := httpapi.OIDCGroup{Name: g.Name, Role: g.Role, Users: g.Users, Isolated: g.Isolated}
 		for _, namespace := range g.Namespaces {
 			group.Namespaces = append(group.Namespaces, input.Name(namespace))
+		}
+		for _, job := range g.Jobs {
+			group.Jobs = append(group.Jobs, model.KeyIn(model.DefaultNamespace, input.Name(job)))
 		}
 		p.Groups = append(p.Groups, group)
 	}

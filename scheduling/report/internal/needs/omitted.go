@@ -42,7 +42,7 @@ func Omissions(v *fsm.View, run *model.Run, rt *model.RunTask) []Omission {
 	if len(rt.Nodes) == 0 {
 		return nil
 	}
-	version, others := v.Version(run.JobKey(), run.Version), nodesWithoutShard(v, rt)
+	version, others := v.Version(run.JobKey(), run.Version), nodesWithoutShard(v, rt, placement.IsSelected(run.Selection.Chosen()))
 	if len(others) == 0 || version == nil || version.Task(rt.Name) == nil {
 		return nil
 	}
@@ -73,14 +73,14 @@ func Omissions(v *fsm.View, run *model.Run, rt *model.RunTask) []Omission {
 	return found
 }
 
-// nodesWithoutShard returns the members of the cluster that a task does not mention, in the order of their names.
-func nodesWithoutShard(v *fsm.View, rt *model.RunTask) (nodes []*model.Node) {
+// nodesWithoutShard returns the selected members of the cluster that a task does not mention, in the order of their names.
+func nodesWithoutShard(v *fsm.View, rt *model.RunTask, isSelected func(*model.Node) bool) (nodes []*model.Node) {
 	hasShard := make(map[string]bool, len(rt.Nodes))
 	for _, id := range rt.Nodes {
 		hasShard[id] = true
 	}
 	for n := range v.Nodes() {
-		if n.Status != model.NodeLeft && !hasShard[n.ID] && !slices.Contains(rt.LeftOut, n.Name) {
+		if n.Status != model.NodeLeft && !hasShard[n.ID] && isSelected(n) && !slices.Contains(rt.LeftOut, n.Name) {
 			nodes = append(nodes, n)
 		}
 	}

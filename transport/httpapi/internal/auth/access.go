@@ -47,6 +47,8 @@ const (
 	Anybody Role = iota + 1
 	// Callers start one job by its call trigger.
 	Callers
+	// Runners see and start the jobs of their tokens, and read and cancel their own runs.
+	Runners
 	// Viewers may read everything except tokens, backups and the logs of agents.
 	Viewers
 	// Operators change what runs, in the namespaces of their tokens.
@@ -118,6 +120,9 @@ func (a *Guard) Admit(r *http.Request, need Role) (*http.Request, error) {
 	if err != nil {
 		return nil, err
 	}
+	if need == Runners {
+		a.limitToRunner(r, c)
+	}
 	r = r.WithContext(context.WithValue(r.Context(), callerKey{}, c))
 	if need > c.role {
 		return r, c.lacks(r, need) // with its caller, for the log of refusals
@@ -172,6 +177,8 @@ func (c *Caller) present(t *model.Token, claimed bool) {
 		c.role = Admins
 	case t.Role == model.RoleCaller && t.Job != nil:
 		c.role = Callers
+	case t.Role == model.RoleRunner:
+		c.role = Runners
 	case t.Role == model.RoleViewer:
 		c.role = Viewers
 	case t.Role == model.RoleOperator && len(t.Users) > 0:
@@ -308,6 +315,8 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 		return respond.Forbidden("%s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Subject(), c.token.Role)
 	case c.role == Callers:
 		return respond.Forbidden("%s may call the job %s, and nothing else: POST /v1/jobs/%s/call?namespace=%s", c.Subject(), c.token.Job, c.token.Job.Name, c.token.Job.Namespace)
+	case c.role == Runners:
+		return respond.Forbidden("%s is a runner: it can start %s, and read and cancel its own runs, but cannot use %s", c.Subject(), respond.Few(c.token.JobNames()), what)
 	case c.role == Operators && need == Appliers && c.Kind == model.ActorOIDC:
 		return respond.Forbidden("%s is an operator who cannot apply or delete jobs: %s requires a group with the setting \"as\", or an admin", c.Subject(), what)
 	case c.role == Operators && need == Appliers:

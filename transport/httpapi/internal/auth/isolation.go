@@ -50,7 +50,7 @@ func (c *Caller) MayRead(r *http.Request) error {
 		return nil
 	}
 	return respond.Forbidden("%s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
-		c.Subject(), respond.Few(c.token.Namespaces), namespace)
+		c.Subject(), respond.Few(scope), namespace)
 }
 
 // OfSecret serves a request only if its caller may change the secret that the path names.

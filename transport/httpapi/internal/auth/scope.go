@@ -23,9 +23,9 @@ func OfJob(h func(http.ResponseWriter, *http.Request, model.JobKey) error) respo
 	})
 }
 
-// OfRun keeps operators to the runs of their namespaces. The handler gets the whole ID, so
-// that it finds the run that was looked at.
-func (a *Guard) OfRun(h respond.Handler) respond.Handler {
+// OfRun serves a request only if its caller can read the run and has the given right to it. The handler gets the whole ID, so
+// that it finds the run that was checked.
+func (a *Guard) OfRun(right RunRight, h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		c := CallerOf(r)
 		if c.role >= Admins {
@@ -36,7 +36,7 @@ func (a *Guard) OfRun(h respond.Handler) respond.Handler {
 		if err != nil {
 			return err
 		}
-		if err := c.MayChange(v.Run(id).Namespace); err != nil {
+		if err := cmp.Or(c.MaySeeRun(v, v.Run(id)), right(c, r, v.Run(id))); err != nil {
 			return err
 		}
 		r.SetPathValue("id", id)
@@ -60,7 +60,15 @@ func (c *Caller) MayApplyJob(spec *model.JobSpec) error {
 	return nil
 }
 
-// MayDeclare does the same for what a request has beside its jobs, and for the receivers in v that it would replace.
+// MayRunCommandAs refuses an ad hoc command if the caller could not apply a job that runs it.
+func (c *Caller) MayRunCommandAs(namespace, user string) error {
+	if err := c.MayChange(namespace); err != nil || c.role >= Admins || slices.Contains(c.token.Users, user) {
+		return err
+	}
+	return respond.Forbidden("%s may run commands only as %s, not as %.64q: choose one of them with --user", c.Subject(), respond.Few(c.token.Users), user)
+}
+
+// MayDeclare is MayApplyJob for what a request has beside its jobs, and for the receivers in v that it would replace.
 func (c *Caller) MayDeclare(v *fsm.View, put *api.PutJobs) error {
 	switch {
 	case c.role >= Admins:

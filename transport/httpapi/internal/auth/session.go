@@ -75,9 +75,9 @@ func (a *Guard) SignInWithToken(r *http.Request, credential string) (*Session, s
 	case token == nil:
 		return nil, "", noCredential("unknown")
 	case token.Role == model.RoleWorker:
-		return nil, "", respond.Forbidden("token %s is a join token for workers: sign in with the token of a viewer, an operator or an admin", token.Name)
+		return nil, "", respond.Forbidden("token %s is a join token for workers: sign in with the token of a runner, a viewer, an operator or an admin", token.Name)
 	case token.Role == model.RoleCaller:
-		return nil, "", respond.Forbidden("token %s can only call one job: sign in with the token of a viewer, an operator or an admin", token.Name)
+		return nil, "", respond.Forbidden("token %s can only call one job: sign in with the token of a runner, a viewer, an operator or an admin", token.Name)
 	}
 	s := a.newSession()
 	s.TokenID = token.ID
@@ -113,7 +113,7 @@ func (a *Guard) Credential(s *Session) (string, error) {
 	}
 	text := api.SessionText{Pin: a.Store.Read().Settings().Pin, Sealed: sealed}.String()
 	if len(text) > maxSessionText {
-		return "", respond.Forbidden("your groups grant more namespaces and users than fit in a session: ask an admin to grant \"*\" or fewer namespaces")
+		return "", respond.Forbidden("your groups grant more namespaces, users and jobs than fit in a session: ask an admin to grant \"*\" or fewer namespaces")
 	}
 	return text, nil
 }
@@ -179,5 +179,8 @@ func (c *Caller) Identity() api.Identity {
 
 // IdentityOf describes the rights of a token or person.
 func IdentityOf(kind string, t *model.Token) api.Identity {
-	return api.Identity{Kind: kind, Name: t.Name, Role: t.Role, Namespaces: t.Namespaces, Users: t.Users, Isolated: t.Isolated, Job: t.Job, Rate: t.Rate, ExpiresAt: t.ExpiresAt}
+	return api.Identity{
+		Kind: kind, Name: t.Name, Role: t.Role, Namespaces: t.Namespaces, Users: t.Users, Isolated: t.Isolated, Job: t.Job, Jobs: t.Jobs,
+		Groups: t.Groups, Rate: t.Rate, ExpiresAt: t.ExpiresAt,
+	}
 }

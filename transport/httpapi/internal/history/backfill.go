@@ -146,6 +146,9 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 	if _, err := spec.ResolveParams(params); err != nil {
 		return nil, err
 	}
+	if err := spec.CheckNoSensitive(params); err != nil {
+		return nil, err
+	}
 	req.command.Given = &model.BackfillParams{Params: params, Version: job.Version, Trusted: caller.IsAdmin()}
 	return params, caller.MayGive(spec, params)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -56,8 +57,20 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		if d := v.Now.Defaults(key.Namespace); d != nil {
 			row.InheritsNotify = len(d.WithoutInherited(kept.Spec()).Notify) < len(row.Spec.Notify)
 		}
-		return pipeline.Reply{Body: row, Newest: jobNewest(&row)}, nil
+		return pipeline.Reply{Body: shownTo(r, row), Newest: jobNewest(&row)}, nil
 	}, cmp.Or(badKey, badVersion, badFlag, badLanguage)
+}
+
+// shownTo returns a job as the caller of a request may see it. A runner gets the definition, but nothing about other jobs or
+// about the runs of other people.
+func shownTo(r *http.Request, row api.Job) api.Job {
+	if !auth.CallerOf(r).IsRunner() {
+		return row
+	}
+	return api.Job{
+		Job: row.Job, Description: row.Description, Labels: row.Labels, Schedules: row.Schedules, ScheduleWords: row.ScheduleWords,
+		Timezone: row.Timezone, Triggers: row.Triggers, Next: row.Next, Running: row.Running, Waiting: row.Waiting, Spec: row.Spec, CurrentVersion: row.CurrentVersion,
+	}
 }
 
 // showOlder makes a row one of an older version of its job.

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -34,9 +35,12 @@ type jobListing struct {
 	language string
 	// pool and calendar, if set, select the jobs that use them.
 	pool, calendar string
+	// seen reports whether the caller may read a job of its view.
+	seen func(model.JobKey) bool
 }
 
-func jobListingOf(q url.Values) (jobListing, error) {
+func jobListingOf(r *http.Request) (jobListing, error) {
+	q := r.URL.Query()
 	jobs, badJobs := decode.SelectorOf(q)
 	states, badState := decode.ChoicesOf(q, "state", api.JobStates()...)
 	order, badOrder := decode.ChoiceOf(q, "sort", api.JobOrders()...)
@@ -45,7 +49,7 @@ func jobListingOf(q url.Values) (jobListing, error) {
 	brief, badBrief := decode.FlagOf(q, "brief")
 	recent, badRecent := decode.NumberOf(q, "recent", 0, maxRecent)
 	language, badLanguage := languageOf(q)
-	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief, int(recent), language, q.Get("pool"), q.Get("calendar")}
+	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief, int(recent), language, q.Get("pool"), q.Get("calendar"), auth.CallerOf(r).SeesJob}
 	if p.After != nil && order > 0 {
 		from, err := strconv.ParseUint(p.After[1], 10, 31)
 		if l.offset = int(from); err != nil || p.After[0] != l.order {
@@ -108,7 +112,7 @@ func (l *jobListing) token(last *api.Job) []string {
 
 // ListJobs serves GET /v1/jobs.
 func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
-	l, err := jobListingOf(r.URL.Query())
+	l, err := jobListingOf(r)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +126,7 @@ func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
 		var newest uint64
 		for i, job := range jobs {
 			row, changed := l.row(s, job)
-			rows[i], newest = row, max(newest, changed)
+			rows[i], newest = shownTo(r, row), max(newest, changed)
 		}
 		return pipeline.Reply{Body: api.JobList{List: decode.ListOf(rows, l.page, v.Index(), l.token), Total: total}, Newest: newest}, nil
 	}, nil

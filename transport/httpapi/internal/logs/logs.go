@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -42,6 +43,9 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	}
 	run, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
 	if err != nil {
+		return err
+	}
+	if err := auth.CallerOf(r).MaySeeRun(a.View(r), run); err != nil {
 		return err
 	}
 	id := run.ID

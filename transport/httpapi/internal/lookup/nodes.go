@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -16,4 +17,16 @@ func FindNode(v *fsm.View, name string) (*model.Node, error) {
 		return nil, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
 	}
 	return node, nil
+}
+
+// RunNodes describes the results of placement.Select.
+func RunNodes(selection *model.RunSelection, nodes []*model.Node) api.RunNodes {
+	list := api.RunNodes{Items: make([]api.RunNode, len(nodes))}
+	for i, n := range nodes {
+		list.Items[i] = api.RunNode{Name: n.Name, Status: n.Status, Labels: n.Labels}
+	}
+	if selection != nil {
+		list.Elsewhere = selection.Elsewhere
+	}
+	return list
 }

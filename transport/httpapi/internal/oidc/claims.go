@@ -11,9 +11,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// NamePrefix begins the name of every person. Token names cannot contain a colon, so the two never collide.
-const NamePrefix = "oidc:"
-
 // DeniedError means that the provider has identified a person who may not sign in. Its message is for that person.
 type DeniedError struct {
 	reason string
@@ -103,9 +100,9 @@ func (c *Config) personOf(got claims) (*model.Token, error) {
 	switch {
 	case name == "":
 		return nil, denied("the provider did not send the claim %q: an admin must add its scope to scopes, or change username_claim", claim)
-	case len(NamePrefix+name) > model.MaxStatusBy || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }):
+	case len(model.PersonPrefix+name) > model.MaxStatusBy || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }):
 		return nil, denied("the claim %q is longer than %d bytes or has unprintable characters: an admin must change it, or change username_claim",
-			claim, model.MaxStatusBy-len(NamePrefix))
+			claim, model.MaxStatusBy-len(model.PersonPrefix))
 	case unverified && c.groupsClaim() == "email":
 		return nil, denied("the provider has not verified the address of %s, which determines the role: verify it there, or ask an admin to change groups_claim", name)
 	case unverified && claim == "email":
@@ -120,6 +117,6 @@ func (c *Config) personOf(got claims) (*model.Token, error) {
 		return nil, denied("%s is in no group that has a role in this cluster: ask an admin for access. The agent's log lists the groups that the provider sent; "+
 			"if one is missing, the admin should check scopes and groups_claim in the agent's configuration", name)
 	}
-	person.ID, person.Name = NamePrefix+name, NamePrefix+name
+	person.ID, person.Name = model.PersonPrefix+name, model.PersonPrefix+name
 	return person, nil
 }

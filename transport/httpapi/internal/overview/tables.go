@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -77,6 +78,9 @@ func (a *API) GetTables(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) error {
+	if err := auth.CallerOf(r).MustView(r); err != nil {
+		return err
+	}
 	h, content := w.Header(), a.readTables(r)
 	content.Advice, content.Refresh, content.Root = h.Get(api.HeaderAdvice), refresh, respond.Root(r)
 	if refresh {

@@ -71,6 +71,7 @@ var table = []row{
 	{model.ErrTooLarge, http.StatusRequestEntityTooLarge, api.CodeTooLarge, "send less at once", false},
 	{model.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
 	{ErrRate, http.StatusTooManyRequests, api.CodeRateLimited, "nothing was changed; try again in a second, or ask an admin for a higher rate", false},
+	{model.ErrNotApprover, http.StatusForbidden, api.CodeForbidden, "", false},
 	{model.ErrQuota, http.StatusConflict, api.CodeQuota, "", false},
 	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
 	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel or change", false},
@@ -91,7 +92,7 @@ var table = []row{
 
 // Codes lists the codes of all errors.
 func Codes() []string {
-	all := []string{api.CodeBadRequest, api.CodeUnauthorized, api.CodeForbidden, CodeMethod, api.CodeInternal}
+	all := []string{api.CodeBadRequest, api.CodeUnauthorized, CodeMethod, api.CodeInternal}
 	for _, r := range table {
 		all = append(all, r.code)
 	}

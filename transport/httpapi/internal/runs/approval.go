@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -23,10 +24,32 @@ func (a *API) Decide(approve bool) respond.Handler {
 				return 0, nil, respond.BadRequest("attempt is negative; attempts count from 1")
 			}
 			cmd := &fsm.DecideApproval{At: a.Clock(), ID: run.ID, Task: taskOf(r), Attempt: body.Attempt, Approve: approve, Comment: body.Comment}
+			if who := a.Guard.Decider(r, run.Namespace); v.Settings().Supports(model.FeatureApprovers) {
+				cmd.By = &who
+			} else if err := auth.AsOperator(auth.CallerOf(r), r, run); err != nil { // no task names approvers yet
+				return 0, nil, err
+			}
 			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {
 				cmd.Attempt = s.Current.Number
 			}
 			return model.OpDecideApproval, cmd, nil
 		})
+	}
+}
+
+// describeApprovals adds their requests to the approvals of a run that wait for a decision, and says whether the caller may
+// make it.
+func (a *API) describeApprovals(r *http.Request, v *fsm.View, run *api.Run) {
+	for i := range run.Tasks {
+		task := &run.Tasks[i]
+		if task.WaitDriver == "" || task.State != model.TaskRunning || !v.TaskSpec(&run.Run, task.Name).IsApproval() {
+			continue
+		}
+		spec, who := v.TaskSpec(&run.Run, task.Name), a.Guard.Decider(r, run.Namespace)
+		task.Request = fsm.ApprovalRequest(v, &run.Run, spec)
+		task.MayReject = fsm.CheckDecider(v, &run.Run, spec, who, false) == nil
+		if err := fsm.CheckDecider(v, &run.Run, spec, who, true); err != nil {
+			task.MayNotApprove = strings.TrimPrefix(err.Error(), model.ErrNotApprover.Error()+": ")
+		}
 	}
 }

@@ -83,8 +83,12 @@ func (a *API) serveCall(w http.ResponseWriter, r *http.Request, key model.JobKey
 	}
 	called := api.Called{Job: key}
 	started, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true, Hold: body.fromGit}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
-		called.Params, called.Warnings, err = body.params(spec)
-		return called.Params, err
+		var given map[string]string
+		given, called.Warnings, err = body.params(spec)
+		var shown model.Run // a Git service keeps the response in its log of deliveries
+		shown.SetParams(given, spec.MaskSensitive(given, nil))
+		called.Params = shown.Params
+		return given, err
 	})
 	if err != nil {
 		return err

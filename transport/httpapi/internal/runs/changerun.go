@@ -73,6 +73,9 @@ func (a *API) CancelRun(w http.ResponseWriter, r *http.Request) error {
 	return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		op := model.OpCancelRun
 		if body.Force {
+			if err := auth.AsOperator(auth.CallerOf(r), r, run); err != nil { // it would skip the cleanup that the job's author wants
+				return 0, nil, fmt.Errorf("%w; cancel the run without force", err)
+			}
 			op = model.OpAbortRun
 		}
 		return op, &fsm.CancelRun{At: a.Clock(), ID: run.ID}, nil

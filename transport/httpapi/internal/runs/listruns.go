@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -61,7 +62,7 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 		if err := lookup.CheckListed(state, chosen.Jobs); err != nil {
 			return pipeline.Reply{}, err
 		}
-		chosen.Node = v.Now.NodeName(chosen.Node)
+		chosen.Node, chosen.Only = v.Now.NodeName(chosen.Node), auth.CallerOf(r).SeenRuns(v.Now)
 		memory := lookup.NewestRuns(v.Now, chosen, p.Size+1)
 		page := state.RunPage(chosen, memory, p.Size)
 		isFirstAndEmpty := len(page.Items) == 0 && page.Next == nil && p.After == nil

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -29,6 +30,9 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := auth.CallerOf(r).MaySeeRun(a.View(r), found); err != nil {
+		return nil, err
+	}
 	id := found.ID
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		if v.Watch.Run(id) == nil {
@@ -41,6 +45,7 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 		}
 		row, newest := runOf(v.Watch, v.Now, run, brief)
 		a.explain(v.Now, &row)
+		a.describeApprovals(r, v.Now, &row)
 		a.addProgress(r.Context(), &row)
 		if noOutput {
 			dropOutput(&row)
@@ -186,7 +191,11 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	if !brief {
 		explainTasks(now, &row)
 		for i := range row.Tasks {
-			row.Tasks[i].Omitted = report.OmittedNodes(now, run, &row.Tasks[i].RunTask)
+			task := &row.Tasks[i]
+			task.Omitted = report.OmittedNodes(now, run, &task.RunTask)
+			for _, id := range task.Nodes[min(len(task.Items), len(task.Nodes)):] {
+				task.NotReached = append(task.NotReached, now.NodeName(id))
+			}
 		}
 	}
 	return row, newest

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
@@ -36,13 +37,35 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	if err != nil {
 		return err
 	}
+	nodes, err := decode.NodeSelection(a.Store.Read(), body.Nodes)
+	if err = cmp.Or(err, a.limitRunner(r, key, &body)); err != nil {
+		return err
+	}
 	started, err := a.awaitRun(r, runRequest{
-		StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At,
+		StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At, nodes: nodes,
 	}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
 	return started.answer(w, a.Store.Read(), http.StatusCreated)
+}
+
+// limitRunner refuses what only an operator may ask of a job. It also makes the idempotency key of a runner its own, so that
+// it cannot read the run of another person by guessing that key.
+func (a *API) limitRunner(r *http.Request, key model.JobKey, body *api.StartRun) error {
+	caller, job := auth.CallerOf(r), a.Store.Read().Job(key)
+	switch {
+	case caller.IsOperatorOf(key.Namespace):
+		return nil
+	case body.Time != "" || body.Again:
+		return respond.Forbidden("%s is a runner of job %s, and only an operator may run it for another time", caller.Subject(), key)
+	case job != nil && job.Idle():
+		return fmt.Errorf("%w: job %s is paused or in shadow mode, so only an operator may start it: ask the job's owners", model.ErrConflict, key)
+	}
+	if given := r.Header.Get(IdempotencyHeader); given != "" {
+		r.Header.Set(IdempotencyHeader, fmt.Sprintf("%x", sha256.Sum256([]byte(caller.Name+"\x00"+given))))
+	}
+	return nil
 }
 
 // runRequest is a request for a run before it has been checked against a version of its job.
@@ -53,6 +76,8 @@ type runRequest struct {
 	runTime, startAt string
 	// dayEnd is the end of the day, if runTime is a date.
 	dayEnd model.Time
+	// nodes limits the run to some nodes. It may be nil.
+	nodes *model.NodeSelection
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -69,7 +94,7 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}}
+	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}, nodes: old.Selection.Chosen()}
 	started, err := a.awaitRun(r, request, func(spec *model.JobSpec) (map[string]string, error) {
 		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
 	})
@@ -113,7 +138,7 @@ func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) 
 		started.repeated = cmd.Version == uncheckedVersion || run.CreatedAt != cmd.At
 	}
 	if started.repeated {
-		if err := checkSameRequest(v, run, cmd, params); err != nil {
+		if err := checkSameRequest(v, run, &request, params); err != nil {
 			return startedRun{}, err
 		}
 	}
@@ -122,7 +147,7 @@ func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) 
 
 // checkSameRequest refuses a request that has the idempotency key of a run, but asks for other work. The error quotes no
 // value, because the caller may not be allowed to read the run.
-func checkSameRequest(v *fsm.View, run *model.Run, cmd *fsm.StartRun, params paramSource) error {
+func checkSameRequest(v *fsm.View, run *model.Run, cmd *runRequest, params paramSource) error {
 	reused := func(how string) error {
 		return fmt.Errorf("%w: the idempotency key belongs to run %s, which %s: use a new key to start another run", model.ErrInvalid, run.ID, how)
 	}
@@ -131,6 +156,9 @@ func checkSameRequest(v *fsm.View, run *model.Run, cmd *fsm.StartRun, params par
 	}
 	if cmd.RetryOf != "" { // its params come from the run that it repeats
 		return nil
+	}
+	if !cmd.nodes.Equal(run.Selection.Chosen()) {
+		return reused("is for other nodes")
 	}
 	run, err := v.OpenRun(run)
 	if err != nil {
@@ -180,7 +208,7 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
 			return nil, 0, err
 		}
-		if err := request.setTimes(v, cmd); err != nil {
+		if err := cmp.Or(request.setTimes(v, cmd), request.selectNodes(v, cmd)); err != nil {
 			return nil, 0, err
 		}
 		if cmd.Time != 0 {

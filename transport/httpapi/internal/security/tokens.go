@@ -30,7 +30,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	_, _ = rand.Read(id) // it never fails
 	token := model.Token{
 		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
-		Isolated: body.Isolated, Rate: body.Rate, Place: body.Place,
+		Isolated: body.Isolated, Rate: body.Rate, Jobs: body.Jobs, Groups: body.Groups, Place: body.Place,
 		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
 	}
 	if body.ExpiresIn < 0 {
@@ -44,7 +44,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	if err := cmp.Or(token.Validate(), checkCalled(a.Store.Read(), token.Job)); err != nil {
+	if err := cmp.Or(token.Validate(), checkCalled(a.Store.Read(), token.Job), checkRunnerJobs(a.Store.Read(), &token)); err != nil {
 		return err
 	}
 	pin := a.Store.Read().Settings().Pin
@@ -76,6 +76,16 @@ func checkCalled(v *fsm.View, job *model.JobKey) error {
 		return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
 	}
 	return v.Version(*job, row.Version).Spec().CheckCallable()
+}
+
+// checkRunnerJobs refuses a token for a job that does not exist, and a token that the log format does not support yet.
+func checkRunnerJobs(v *fsm.View, token *model.Token) error {
+	for _, job := range token.Jobs {
+		if v.Job(job) == nil {
+			return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
+		}
+	}
+	return token.CheckFormat(v.Settings())
 }
 
 // RevokeToken serves DELETE /v1/tokens/{name}.

@@ -62,8 +62,8 @@ func (a *API) EndSessions(w http.ResponseWriter, r *http.Request) error {
 	if body.All == (body.Name != "") || strings.ContainsFunc(body.Name, unicode.IsControl) {
 		return respond.BadRequest(`give either the name of a token or person, as "rota audit" shows it, or all`)
 	}
-	if body.Name != "" && !strings.HasPrefix(body.Name, oidc.NamePrefix) && !hasToken(a.Store.Read(), body.Name) {
-		return respond.NotKept("there is no token %.128q: the name of a person who signs in with OIDC begins with %q", body.Name, oidc.NamePrefix)
+	if body.Name != "" && !strings.HasPrefix(body.Name, model.PersonPrefix) && !hasToken(a.Store.Read(), body.Name) {
+		return respond.NotKept("there is no token %.128q: the name of a person who signs in with OIDC begins with %q", body.Name, model.PersonPrefix)
 	}
 	return a.end(w, r, &fsm.EndSessions{At: a.Clock(), Name: body.Name})
 }

@@ -35,7 +35,7 @@ func (a *API) LoginPage(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
 	next := nextOf(query.Get("next"))
 	if query.Has("basic") {
-		if _, err := a.Guard.Admit(r, auth.Viewers); err != nil {
+		if _, err := a.Guard.Admit(r, auth.Runners); err != nil {
 			return err
 		}
 	} else if a.Guard.OffersSessions() {

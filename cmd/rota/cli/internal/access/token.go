@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -32,7 +33,7 @@ func tokenCommand(a *app.App) *cobra.Command {
 
 func createTokenCommand(a *app.App) *cobra.Command {
 	var t api.CreateToken
-	var job string
+	var jobs []string
 	var place model.WorkerPlace
 	cmd := &cobra.Command{
 		Use:   "create NAME --role ROLE|--job JOB",
@@ -49,8 +50,10 @@ everything.
 With --isolated, a viewer or an operator sees only its own namespaces, and an operator with --as
 also manages their secrets.
 
-With --job, the token is a caller token: it can start that job through its "call" trigger, and
-cannot read anything.
+A runner can see and start the jobs that --job names, and read and cancel its own runs.
+
+With --job and no role, the token is a caller token: it can start that job through its "call"
+trigger, and cannot read anything.
 
 With --role worker, the token is a join token: it lets machines enroll as workers, and gives no
 access to the API. The workers run only jobs of the token's namespaces, and get their region,
@@ -58,20 +61,22 @@ zone and labels from the token. Workers require a secured cluster.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d
   rota token create web-team --role operator --namespace web --as www-data --isolated --rate 50
+  rota token create sam --role runner --job web/restart --job web/clear-cache
   rota token create github --job deploy --namespace web
   rota token create gpu-farm --role worker --namespace ml --region eu --label gpu=yes --expires 1d`,
 		Args: cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
-			return cmp.Or(checkNewToken(cmd, &t, job), setWorkerPlace(cmd, &t, &place))
+			return cmp.Or(checkNewToken(cmd, &t, jobs), setWorkerPlace(cmd, &t, &place))
 		},
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			t.Name = args[0]
-			return createToken(a, cmd, client, t, job)
+			return createToken(a, cmd, client, t, jobs)
 		}),
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&t.Role, "role", "", "role of the token: "+strings.Join(TokenRoles(), ", "))
-	flags.StringVar(&job, "job", "", "create a token that can only call this `JOB`, instead of giving it a role")
+	flags.StringArrayVar(&jobs, "job", nil, "`JOB` or NAMESPACE/JOB that a runner may start; may be repeated. Without --role, create a token that can only call this job")
+	flags.StringArrayVar(&t.Groups, "group", nil, "`GROUP` through which the token can be an approver; may be repeated")
 	flags.StringArrayVar(&t.Namespaces, "namespace", nil,
 		"`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, the job's namespace")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` that the operator's jobs may run as; may be repeated")
@@ -87,14 +92,17 @@ zone and labels from the token. Workers require a secured cluster.`,
 // TokenRoles returns the values of --role.
 func TokenRoles() []string { return append(slices.Clone(model.Roles), model.RoleWorker) }
 
-func createToken(a *app.App, cmd *cobra.Command, client *api.Client, t api.CreateToken, job string) error {
+func createToken(a *app.App, cmd *cobra.Command, client *api.Client, t api.CreateToken, jobs []string) error {
 	use := "set ROTA_TOKEN to it."
-	if job != "" {
-		key := a.JobKey(job)
-		if len(t.Namespaces) > 0 {
-			key.Namespace = t.Namespaces[0]
-		}
-		t.Role, t.Job, t.Namespaces = model.RoleCaller, &key, nil
+	for _, job := range jobs {
+		t.Jobs = append(t.Jobs, model.KeyIn(append(t.Namespaces, a.Namespace)[0], input.Name(job)))
+	}
+	if len(jobs) > 0 {
+		t.Namespaces = nil
+	}
+	if t.Role == "" {
+		key := t.Jobs[0]
+		t.Role, t.Job, t.Jobs = model.RoleCaller, &key, nil
 		use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s.", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
 	}
 	made, err := client.CreateToken(cmd.Context(), t)
@@ -135,11 +143,15 @@ func setWorkerPlace(cmd *cobra.Command, t *api.CreateToken, place *model.WorkerP
 	return nil
 }
 
-func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
-	if job != "" && (t.Role != "" || len(t.Users) > 0 || len(t.Namespaces) > 1) {
-		return app.Usagef(cmd, "--job creates a token for a single job: omit --role and --as, and specify at most one --namespace")
-	}
-	if t.Role == "" && job == "" {
+func checkNewToken(cmd *cobra.Command, t *api.CreateToken, jobs []string) error {
+	switch {
+	case len(jobs) > 0 && (t.Role != "" && t.Role != model.RoleRunner || len(t.Users) > 0 || len(t.Namespaces) > 1):
+		return app.Usagef(cmd, "--job is for a runner or a caller token: use --role runner or no role, omit --as, and specify at most one --namespace")
+	case len(jobs) > 1 && t.Role == "":
+		return app.Usagef(cmd, "a caller token is for a single job: give --job once, or add --role runner")
+	case len(jobs) == 0 && t.Role == model.RoleRunner:
+		return app.Usagef(cmd, "--role runner requires --job, once for each job that the token may start")
+	case len(jobs) == 0 && t.Role == "":
 		return app.Usagef(cmd, "--role is required, and must be one of %s", strings.Join(TokenRoles(), ", "))
 	}
 	if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
@@ -148,7 +160,7 @@ func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
 	return cliflag.CheckChoice(cmd, "role", TokenRoles())
 }
 
-// roleOf returns a token's role, with its isolation, the job of a caller, and its own rate.
+// roleOf returns a token's role, with its isolation, jobs, groups and rate.
 func roleOf(t *model.Token) string {
 	role := t.Role
 	if t.Isolated {
@@ -156,6 +168,15 @@ func roleOf(t *model.Token) string {
 	}
 	if t.Job != nil {
 		role += " of " + t.Job.String()
+	}
+	if len(t.Jobs) > 0 && t.Role != model.RoleRunner {
+		role += ", runner"
+	}
+	if len(t.Jobs) > 0 {
+		role += " of " + describe.Few(t.JobNames())
+	}
+	if len(t.Groups) > 0 {
+		role += " (groups: " + describe.Few(t.Groups) + ")"
 	}
 	if place := t.Place.String(); place != "" {
 		role += " (" + place + ")"
@@ -196,7 +217,7 @@ func listTokensCommand(a *app.App) *cobra.Command {
 
 func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TOKEN", Name: true}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true, Optional: 4},
+		{Title: "TOKEN", Name: true}, {Title: "ROLE", Flexible: true}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true, Optional: 4},
 		{Title: "CREATED", Optional: 2}, {Title: "BY", Flexible: true, Optional: 1}, {Title: "EXPIRES", Optional: 5},
 		{Title: "STATUS"}, {Title: "LAST USED", Optional: 3},
 	}}

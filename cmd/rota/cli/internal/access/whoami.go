@@ -32,9 +32,12 @@ func identityTable(a *app.App, id api.Identity) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "NAME", Name: true}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
 	}}
-	role := roleOf(&model.Token{Role: id.Role, Job: id.Job, Isolated: id.Isolated, Rate: id.Rate})
+	role := roleOf(&model.Token{Role: id.Role, Job: id.Job, Jobs: id.Jobs, Groups: id.Groups, Isolated: id.Isolated, Rate: id.Rate})
 	if id.Job != nil {
 		id.Namespaces = []string{id.Job.Namespace}
+	}
+	if id.Role == model.RoleRunner {
+		id.Namespaces = (&model.Token{Role: id.Role, Jobs: id.Jobs}).ReadScope()
 	}
 	t.Add(render.Text(id.Name), render.Text(strings.ReplaceAll(id.Kind, "_", " ")), render.Text(role),
 		render.Text(cmp.Or(strings.Join(id.Namespaces, ","), api.AllNamespaces)), render.Text(strings.Join(id.Users, ",")), render.Text(expiryText(a, id.ExpiresAt)))

@@ -62,6 +62,9 @@ func paramsTable(params []model.Param) *render.Table {
 		if p.FreeText {
 			accepts = describe.Joined(accepts, "free text")
 		}
+		if p.Sensitive {
+			accepts = describe.Joined(accepts, "sensitive")
+		}
 		if p.Pattern != "" {
 			accepts = describe.Joined(accepts, "pattern "+p.Pattern)
 		}
@@ -141,6 +144,10 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 		}
 		add("params", describe.Pairs(params))
 		add("time", task.Show(other.Time))
+	}
+	add("approvers", strings.Join(task.Approvers, ", "))
+	if task.ExcludeStarter {
+		add("exclude_starter", "true")
 	}
 	if driver := task.DriverKind(); driver.Process && !driver.Image { // commandLine describes the other drivers
 		for _, a := range model.DriverAttributes() {

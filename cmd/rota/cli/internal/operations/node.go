@@ -19,7 +19,7 @@ import (
 func nodeCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "node",
-		Short: "List nodes, or drain, reactivate or remove a node",
+		Short: "List nodes, or drain, reactivate, label or remove a node",
 		Example: `  rota node drain n2 --wait
   rota node ready n2`,
 		Args: cobra.NoArgs,
@@ -41,6 +41,7 @@ node.`,
 				return setNodeStatus(a, cmd, client, args[0], api.NodeStatus{Status: model.NodeReady}, false)
 			}),
 		},
+		nodeLabelCommand(a),
 		nodeRemoveCommand(a),
 		confirmDeadCommand(a),
 	)

@@ -1,6 +1,8 @@
 package resources
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,24 +35,28 @@ job file. To remove them, apply namespace "NAME" {}.`,
 func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "NAMESPACE", Name: true}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "STOP AFTER"},
-		{Title: "HISTORY"}, {Title: "NOTIFY", Flexible: true},
+		{Title: "TIMEOUT"}, {Title: "ENV", Flexible: true}, {Title: "HISTORY"}, {Title: "NOTIFY", Flexible: true},
 	}}
 	for i := range all {
 		d, retry, notify := &all[i], "", []string(nil)
 		if d.Retry.Attempts > 0 {
 			retry = render.Count(d.Retry.Attempts, "attempt")
 		}
-		stopAfter := ""
-		if d.StopAfter != 0 {
-			stopAfter = d.StopAfter.String()
-		}
 		for _, n := range d.Notify {
 			notify = append(notify, n.Kind+" on "+strings.Join(n.On, ", "))
 		}
 		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry),
-			render.Text(stopAfter), render.Text(describeHistory(d.History)), render.Text(strings.Join(notify, "; ")))
+			durationCell(d.StopAfter), durationCell(d.Timeout), render.Text(strings.Join(slices.Sorted(maps.Keys(d.Env)), ", ")),
+			render.Text(describeHistory(d.History)), render.Text(strings.Join(notify, "; ")))
 	}
 	return t
+}
+
+func durationCell(d model.Duration) render.Cell {
+	if d == 0 {
+		return render.Text("")
+	}
+	return render.Text(d.String())
 }
 
 func describeHistory(h model.History) string {

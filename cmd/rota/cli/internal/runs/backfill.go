@@ -96,7 +96,7 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 	done, err := client.BackfillWith(cmd.Context(), key, request)
 	stop()
 	if err != nil {
-		return withParamAdvice(err)
+		return withParamAdvice(cmd, client, key, err)
 	}
 	if request.Failed {
 		err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below")

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -56,7 +57,8 @@ func (f *follower) noteWait(task *api.Task, shard *api.Shard) {
 	switch {
 	case shard.Wait.Is(model.WaitApproval):
 		f.noteQuestion(shard)
-		note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, shard.RunID)
+		note = fmt.Sprintf(`Task %s waits for %[3]s; decide with "rota approve %[2]s %[1]s" or "rota reject %[2]s %[1]s".`,
+			task.Name, shard.RunID, cmp.Or(approversText(task.Request), "approval"))
 	case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
 		note = fmt.Sprintf("Task %s: %s", task.Name, describe.Sentence(shard.Waiting))
 	}

@@ -1,10 +1,10 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,70 +23,123 @@ var errRunFailed = errors.New("the run did not succeed")
 type runOptions struct {
 	wait, follow, quiet, raw bool
 	key                      string
-	params                   []string
+	params, asked            []string
+	again                    bool
+	times                    runTimes
+	nodes                    nodeFlags
 }
 
-func runCommand(a *app.App) *cobra.Command {
-	var o runOptions
-	var times runTimes
-	var again bool
-	cmd := &cobra.Command{
-		Use:   "run JOB",
-		Short: "Start a run of a job, now or later",
-		Long: `Start a run of a job. Use --param to set the job's parameters. With --wait, the command returns
-when the run ends, and fails if the run fails. --follow also prints the run's output. With
---idempotency-key, repeating the command returns the same run.
+const runHelp = `Start a run of a job. Use --param to set the job's parameters, or --ask-param for a password. With
+--wait, the command returns when the run ends, and fails if the run fails. --follow also prints the
+run's output. With --idempotency-key, repeating the command returns the same run.
+
+--node and --node-label limit the run to some of the nodes that the job may use. --dry-run lists
+those nodes.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
 is in the job's time zone. If the job was due then, or once on that date, the run gets the params
 of that time and counts for it. It runs every task. To make up failed times without repeating
 what has succeeded, use "rota heal --undone --since TIME"; for a range of times, use "rota backfill".
 
-If --param changes the params of a job that starts by itself, the run is a side run: it starts
-no follower, satisfies no wait, and does not count for the job's regular work.
+If you change the params or the nodes of a job that starts by itself, the run is a side run: it
+starts no follower, satisfies no wait, and does not count for the job's regular work.
 
 --at and --in delay the run by up to 366 days. For --at, a time without an offset is in the zone
 of --tz. Until it starts, the run is pending and affects no other run. "rota runs" lists it, and
 "rota cancel" cancels it. The run uses the version of the job that is current when you request
-it.`,
+it.
+
+With a command after --, run that command once on each selected node, without a job. This requires
+the right to apply jobs. A single argument is a script for bash, and several arguments are a program
+with its arguments. The output is printed with the name of its node, unless you pass --wait. The
+exit code is 0 only if the command has succeeded on every node.`
+
+func runCommand(a *app.App) *cobra.Command {
+	var o runOptions
+	var adHoc adHocFlags
+	cmd := &cobra.Command{
+		Use:   "run JOB | -- COMMAND",
+		Short: "Start a run of a job, or run a command on many nodes",
+		Long:  runHelp,
 		Example: `  rota run nightly-report --param day=2026-03-01 --follow
   rota run export --time 2026-03-01
-  rota run cleanup --in 2h`,
-		Args: cobra.ExactArgs(1),
-		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			params, err := paramsOf(o.params)
-			if err != nil {
+  rota run cleanup --in 2h
+  rota run restart --node web1 --node web2
+  rota run --node-label role=web -- uptime`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if isAdHoc(cmd) {
+				return nil
+			}
+			return cobra.ExactArgs(1)(cmd, args)
+		},
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			if err := checkRunArguments(cmd, args); err != nil {
 				return app.Usage(cmd, err)
 			}
-			request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: again}
-			if err := times.addTo(&request, cmd, client, a.Now()); err != nil {
-				return err
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if isAdHoc(cmd) { // its words must not be taken for the name of a job
+				return a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+					return adHoc.run(a, cmd, client, args, o)
+				})(cmd, nil)
 			}
-			run, err := client.StartRun(cmd.Context(), a.JobKey(args[0]), request)
-			if err != nil {
-				return withParamAdvice(err)
-			}
-			if !o.quiet && !a.JSON() {
-				noteWhatCounts(a, cmd, &run.Run)
-			}
-			return sayStarted(a, cmd, client, &run, o, "started")
-		}),
+			return a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+				return runJob(a, cmd, client, a.JobKey(args[0]), o)
+			})(cmd, args)
+		},
 	}
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
+	flags.StringArrayVar(&o.asked, "ask-param", nil, "prompt for the value of the parameter `NAME` without showing it, or read it from standard input; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
-	flags.StringVar(&times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
-	flags.BoolVar(&again, "again", false, "run an incremental load for an old time even if it would load all data again")
-	flags.StringVar(&times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
-	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this duration, such as 90m")
+	flags.StringVar(&o.times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
+	flags.BoolVar(&o.again, "again", false, "run an incremental load for an old time even if it would load all data again")
+	flags.StringVar(&o.times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
+	flags.Var((*input.DurationFlag)(&o.times.in), "in", "start the run after this duration, such as 90m")
+	o.nodes.add(cmd)
+	adHoc.add(cmd)
 	o.watchFlags(cmd)
 	return cmd
 }
 
+func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey, o runOptions) error {
+	params, badParams := paramsOf(o.params)
+	nodes, badNodes := o.nodes.selection()
+	if err := cmp.Or(badParams, badNodes); err != nil {
+		return app.Usage(cmd, err)
+	}
+	if o.nodes.dryRun {
+		found, err := client.JobNodes(cmd.Context(), key, nodes)
+		if err != nil {
+			return err
+		}
+		return showRunNodes(a, cmd, found)
+	}
+	request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: o.again, Nodes: nodes}
+	if err := o.times.addTo(&request, cmd, client, a.Now()); err != nil {
+		return err
+	}
+	if err := askParams(cmd, o.asked, params); err != nil {
+		return err
+	}
+	run, err := client.StartRun(cmd.Context(), key, request)
+	if err != nil {
+		return withParamAdvice(cmd, client, key, err)
+	}
+	if !o.quiet && !a.JSON() {
+		noteWhatCounts(a, cmd, &run.Run)
+	}
+	return sayStarted(a, cmd, client, &run, o, "started")
+}
+
 // noteWhatCounts says if a new run is a side run, or counts for a past time.
 func noteWhatCounts(a *app.App, cmd *cobra.Command, run *model.Run) {
+	if run.Selection != nil {
+		noteElsewhere(cmd, run.Selection.Elsewhere)
+	}
 	if run.Side {
-		fmt.Fprintln(cmd.ErrOrStderr(), "This is a side run, because its params differ from the regular ones. It starts no follower, and does not count for the job's regular work.")
+		fmt.Fprintln(cmd.ErrOrStderr(), "This is a side run, because its params or nodes differ from the regular ones. It starts no follower, and does not count for the job's regular work.")
 	} else if run.For != 0 {
 		fmt.Fprintf(cmd.ErrOrStderr(), "This run counts for the job's time %s.\n", a.FormatTime(run.For))
 	}
@@ -127,31 +180,6 @@ func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *ap
 // delaySentence says when a delayed run starts.
 func delaySentence(run *api.Run, now time.Time) string {
 	return fmt.Sprintf("Run %s of %s will start at %s.", run.ID, run.JobKey(), render.TimeWithAge(run.WakeAt, now))
-}
-
-// paramsOf takes name=value pairs apart.
-func paramsOf(pairs []string) (map[string]string, error) {
-	params := make(map[string]string, len(pairs))
-	for _, pair := range pairs {
-		name, value, ok := strings.Cut(pair, "=")
-		if !ok || name == "" {
-			return nil, fmt.Errorf("--param %q: must have the form NAME=VALUE", pair)
-		}
-		name = input.Name(name)
-		if _, twice := params[name]; twice {
-			return nil, fmt.Errorf("--param %s is given twice", name)
-		}
-		params[name] = value
-	}
-	return params, nil
-}
-
-// withParamAdvice adds the flag that sets a parameter to the error for a missing parameter.
-func withParamAdvice(err error) error {
-	if reason, name := api.ErrorReason(err); reason == api.ReasonMissingParam {
-		return fmt.Errorf("%w: use --param %s=VALUE", err, name)
-	}
-	return err
 }
 
 // watchFlags are the flags of every command that starts something.

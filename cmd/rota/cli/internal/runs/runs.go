@@ -137,6 +137,9 @@ func runReason(r *model.Run, zone *time.Location) string {
 	if r.ErrorLine != "" {
 		reason += ": " + r.ErrorLine
 	}
+	if r.Command != "" {
+		reason = strings.TrimSuffix(r.Command+"; "+reason, "; ")
+	}
 	if r.Side {
 		reason = strings.TrimSuffix("side run; "+reason, "; ")
 	}

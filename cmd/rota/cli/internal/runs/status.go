@@ -121,6 +121,8 @@ func (s *runStatus) writeHead(out *app.Output) {
 	line("Approved", render.Clean(strings.TrimPrefix(model.By(strings.Join(r.ApprovedBy, ", ")), " ")))
 	line("run.time", runTimeText(s.run))
 	line("Params", paramsText(r.Params))
+	line("Command", render.Clean(r.Command))
+	line("Only on", render.Clean(selectionText(r.Selection)))
 	line("Workspace", workspaceText(s.run))
 	line("For", render.TimeWithAge(r.For, s.now))
 	line("Due", render.TimeWithAge(r.ScheduledAt, s.now))

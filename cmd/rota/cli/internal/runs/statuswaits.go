@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
@@ -31,6 +32,9 @@ func triggerText(r *model.Run) string {
 	}
 	if r.StartedBy != "" {
 		text += ", started by " + r.StartedBy
+	}
+	if len(r.RequestedBy) > 0 {
+		text += ", also requested by " + describe.Few(r.RequestedBy)
 	}
 	return text
 }
@@ -140,9 +144,24 @@ func (s *runStatus) writeApprovals(out io.Writer) {
 			if shown++; shown == 1 {
 				fmt.Fprintln(out)
 			}
+			if who := approversText(task.Request); who != "" {
+				fmt.Fprintf(out, "Task %s needs %s.\n", task.Name, render.Clean(who))
+			}
 			fmt.Fprintf(out, "To decide: rota approve %s %s, or rota reject %[1]s %[2]s\n", s.run.ID, task.Name)
 		}
 	}
+}
+
+// approversText says whose approval a task needs, or returns "" if that of any operator will do. request may be nil.
+func approversText(request *model.ApprovalRequest) string {
+	if request == nil || len(request.Approvers) == 0 && !request.ExcludeStarter {
+		return ""
+	}
+	text := "the approval of " + cmp.Or(strings.Join(request.Approvers, " or "), "an operator")
+	if request.ExcludeStarter && len(request.RequestedBy) > 0 {
+		text += ", other than " + describe.Few(request.RequestedBy)
+	}
+	return text
 }
 
 // childOf returns the ID of the run that a task has called, or "".

@@ -1,0 +1,108 @@
+package httpapi
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func nodesNamed(names ...string) *model.NodeSelection { return &model.NodeSelection{Names: names} }
+
+func TestASelectionIsCheckedAndKept(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	w.node(2)
+	w.putJob(spec("a"), 0)
+	const path = "/v1/jobs/a/run"
+	wantError(t, w.as("operator", "POST", path, json.RawMessage(`{"nodes": {"names": []}}`)), http.StatusBadRequest, api.CodeBadRequest)
+	wantError(t, w.as("operator", "POST", path, json.RawMessage(`{"nodes": {"labels": {"role": ""}}}`)), http.StatusUnprocessableEntity, api.CodeInvalid)
+	wantError(t, w.as("operator", "POST", path, api.StartRun{Nodes: nodesNamed("n9")}), http.StatusUnprocessableEntity, api.CodeInvalid, `no node "n9"`)
+	if w.proposed.Load() != 0 {
+		t.Fatal("a refused request has reached the log")
+	}
+	run := w.startAs("operator", "a", api.StartRun{Nodes: nodesNamed("n2")}, "Idempotency-Key", "k").ID
+	wantError(t, w.as("operator", "POST", path, nil, "Idempotency-Key", "k"), http.StatusUnprocessableEntity, api.CodeInvalid, "other nodes")
+	for _, retry := range []api.RetryRun{{}, {Latest: true}} {
+		w.arm(run, 2)
+		w.failed(run)
+		got := answer[api.Run](t, w.as("operator", "POST", "/v1/runs/"+run+"/retry", retry), http.StatusOK)
+		if !got.Selection.Chosen().Equal(nodesNamed("n2")) {
+			t.Errorf("after the retry %+v, the selection is %+v", retry, got.Selection)
+		}
+	}
+}
+
+func TestAnAdHocCommandNeedsTheRightToApplyIt(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	w.must(model.OpApplyDeclared, &model.ApplyDeclared{Defaults: []model.NamespaceDefaults{
+		{Namespace: "default", Defaults: model.Defaults{Retry: model.Retry{Attempts: 3}, Timeout: model.Day}},
+	}})
+	for _, path := range []string{"/v1/commands", "/v1/commands/plan"} {
+		command := api.RunCommand{Args: []string{"id"}, AllNodes: true}
+		wantError(t, w.as("operator", "POST", path, command), http.StatusForbidden, api.CodeForbidden)
+		wantError(t, w.as("applier", "POST", path+"?namespace=ops", command), http.StatusForbidden, api.CodeForbidden)
+		command.User = "root"
+		wantError(t, w.as("applier", "POST", path, command), http.StatusForbidden, api.CodeForbidden, "only as www")
+		command.AllNodes = false
+		wantError(t, w.as("admin", "POST", path, command), http.StatusBadRequest, api.CodeBadRequest, "nodes or all_nodes")
+	}
+	command := api.RunCommand{Args: []string{"echo", "${secret.db}"}, Nodes: nodesNamed("n1")}
+	if plan := answer[api.RunNodes](t, w.as("applier", "POST", "/v1/commands/plan", command), http.StatusOK); len(plan.Items) != 1 || w.proposed.Load() != 0 {
+		t.Errorf("the plan is %+v, after %d proposals", plan, w.proposed.Load())
+	}
+	run := answer[api.Run](t, w.as("applier", "POST", "/v1/commands", command), http.StatusCreated)
+	job := w.store.Read().Spec(&run.Run)
+	if task := job.Tasks[0]; task.User != "www" || task.Retry.Attempts != 0 || task.Timeout != model.Day || len(job.Secrets()) > 0 {
+		t.Errorf("the task is %+v", task)
+	}
+	if jobs := answer[api.JobList](t, w.as("admin", "GET", "/v1/jobs", nil), http.StatusOK); len(jobs.Items) > 0 {
+		t.Errorf("an export or a prune would find %+v", jobs.Items)
+	}
+}
+
+func TestASensitiveParamIsNeverRepeated(t *testing.T) {
+	const password = "hunter22"
+	w, _ := secured(t)
+	w.node(1)
+	job := spec("a")
+	job.Params = []model.Param{{Name: "password", Default: new(""), Sensitive: true, Pattern: "[a-z0-9]*"}, {Name: "url", Default: new("")}}
+	job.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"password"}}}
+	job.RunOverlap = model.OverlapAllow
+	w.putJob(job, time.Hour)
+	with := func(value string) json.RawMessage {
+		return json.RawMessage(`{"params": {"password": "` + value + `", "url": "db://ann:` + value + `@host"}}`)
+	}
+	run := w.startAs("admin", "a", with(password)).ID
+	w.arm(run, 1)
+	w.failed(run)
+	for _, c := range []struct {
+		request string
+		body    any
+		status  int
+	}{
+		{"POST /v1/jobs/a/run", with(password + "!"), http.StatusUnprocessableEntity},
+		{"POST /v1/jobs/a/run", with("abc"), http.StatusUnprocessableEntity},
+		{"POST /v1/jobs/a/backfill?from=-3h", with(password), http.StatusUnprocessableEntity},
+		{"POST /v1/jobs/a/call", map[string]string{"password": password}, http.StatusCreated},
+		{"POST /v1/runs/" + run + "/retry", api.RetryRun{Latest: true}, http.StatusOK},
+		{"GET /v1/runs", nil, http.StatusOK},
+		{"GET /v1/runs/" + run + "/tasks/main/values", nil, http.StatusOK},
+		{"GET /v1/audit", nil, http.StatusOK},
+	} {
+		method, path, _ := strings.Cut(c.request, " ")
+		if rec := w.as("admin", method, path, c.body); rec.Code != c.status || strings.Contains(rec.Body.String(), password) {
+			t.Errorf("%s: %d %s", c.request, rec.Code, rec.Body)
+		}
+	}
+	for run := range w.store.Read().Runs(key("a")) {
+		if got := run.ExactParams()["password"]; got != password {
+			t.Errorf("the tasks of run %s get %q", run.ID, got)
+		}
+	}
+}

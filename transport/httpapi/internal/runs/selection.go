@@ -1,0 +1,51 @@
+package runs
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
+	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// selectNodes limits a checked command to the nodes that the request has chosen.
+func (req *runRequest) selectNodes(v *fsm.View, cmd *fsm.StartRun) (err error) {
+	if req.nodes != nil && cmd.Version != uncheckedVersion {
+		cmd.Selection, _, err = placement.Select(v, v.Version(cmd.Job, cmd.Version).Spec(), req.nodes)
+	}
+	return err
+}
+
+// GetJobNodes serves GET /v1/jobs/{name}/nodes.
+func GetJobNodes(r *http.Request, s *report.State) (any, error) {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return nil, err
+	}
+	given := &model.NodeSelection{Names: r.URL.Query()["node"], Labels: map[string]string{}}
+	for _, pair := range r.URL.Query()["node_label"] {
+		name, value, ok := strings.Cut(pair, "=")
+		if _, twice := given.Labels[name]; !ok || twice {
+			return nil, respond.BadRequest("node_label=%.64q: use the form KEY=VALUE, and each key only once", pair)
+		}
+		given.Labels[name] = value
+	}
+	if given.IsEmpty() {
+		given = nil
+	}
+	selection, err := decode.NodeSelection(s.View, given)
+	if err != nil {
+		return nil, err
+	}
+	if s.Job(key) == nil {
+		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+	}
+	checked, nodes, err := placement.Select(s.View, s.LatestVersion(key).Spec(), selection)
+	return lookup.RunNodes(checked, nodes), err
+}
