@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -105,4 +106,16 @@ func TestASensitiveParamIsNeverRepeated(t *testing.T) {
 			t.Errorf("the tasks of run %s get %q", run.ID, got)
 		}
 	}
+}
+
+// runCommandAndLabel makes a successful request to the routes for ad hoc commands and for labels.
+func (w *world) runCommandAndLabel(succeed func(method, path string, body any)) {
+	w.token(model.Token{Name: "farm", Role: model.RoleWorker, Namespaces: []string{"*"}})
+	token, _ := model.ParseToken(tokenText("farm"))
+	worker := model.WorkerDescription{Name: "w1", Incarnation: 1, Host: "host", Capacity: 100, Format: model.Format}
+	w.must(model.OpRegisterWorker, &fsm.RegisterWorker{At: start, ID: "w1", Token: token.ID, Worker: worker})
+	succeed("POST", "/v1/nodes/w1/labels", api.NodeLabels{Set: map[string]string{"role": "web"}})
+	command := api.RunCommand{Script: "uptime", Nodes: &model.NodeSelection{Labels: map[string]string{"role": "web"}}}
+	succeed("POST", "/v1/commands/plan", command)
+	succeed("POST", "/v1/commands", command)
 }

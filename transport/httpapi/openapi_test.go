@@ -149,6 +149,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		succeed(c.method, c.path, c.body)
 	}
 	changeAndRollBack(succeed)
+	w.runCommandAndLabel(succeed)
 	succeed("PUT", "/v1/receivers/ops", answer[api.ReceiverRevision](t, w.call("GET", "/v1/receivers/ops", nil), 200))
 	w.changeShards(succeed)
 	w.decideAndPlan(succeed)

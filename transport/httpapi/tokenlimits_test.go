@@ -122,7 +122,7 @@ func TestRefusalsAreCountedAndLogged(t *testing.T) {
 			t.Errorf("no line names %s:\n%s", name, text)
 		}
 	}
-	if strings.Join(used, " ") != "operator operator" {
+	if strings.Join(used, " ") != "viewer operator operator" { // a viewer may be the runner of a job too
 		t.Errorf("tokens that were accepted: %v", used)
 	}
 }

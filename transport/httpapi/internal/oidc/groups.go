@@ -62,6 +62,7 @@ func rightsOf(configured []Group, memberOf []string) *model.Token {
 			rights.Namespaces = append(rights.Namespaces, g.Namespaces...)
 		}
 	}
+	slices.Sort(rights.Groups)
 	slices.Sort(rights.Namespaces)
 	rights.Namespaces = slices.Compact(rights.Namespaces)
 	if rights.Role == model.RoleViewer && !rights.Isolated {

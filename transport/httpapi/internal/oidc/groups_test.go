@@ -1,6 +1,7 @@
 package oidc
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 
 func TestRightsOfSeveralGroups(t *testing.T) {
 	list := strings.Fields
+	restart := []model.JobKey{{Namespace: "web", Name: "restart"}}
 	groups := []Group{
 		{Name: "staff", Role: model.RoleViewer},
 		{Name: "audit", Role: model.RoleViewer, Namespaces: list("pay"), Isolated: true},
@@ -18,6 +20,7 @@ func TestRightsOfSeveralGroups(t *testing.T) {
 		{Name: "shop", Role: model.RoleOperator, Namespaces: list("shop web"), Users: list("www shop"), Isolated: true},
 		{Name: "db", Role: model.RoleOperator, Namespaces: list("db"), Users: list("postgres"), Isolated: true},
 		{Name: "platform", Role: model.RoleAdmin},
+		{Name: "support", Role: model.RoleRunner, Jobs: restart},
 	}
 	for memberOf, want := range map[string]*model.Token{
 		"other":        nil,
@@ -28,7 +31,14 @@ func TestRightsOfSeveralGroups(t *testing.T) {
 		"shop web":     {Role: model.RoleOperator, Namespaces: list("shop web"), Users: list("www"), Isolated: true},
 		"db web":       {Role: model.RoleOperator, Namespaces: list("web"), Users: list("www"), Isolated: true},
 		"web platform": {Role: model.RoleAdmin},
+
+		"support":       {Role: model.RoleRunner, Jobs: restart},
+		"staff support": {Role: model.RoleViewer, Jobs: restart},
+		"db support":    {Role: model.RoleOperator, Namespaces: list("db"), Users: list("postgres"), Isolated: true, Jobs: restart},
 	} {
+		if want != nil {
+			want.Groups = slices.Sorted(slices.Values(list(memberOf)))
+		}
 		if diff := cmp.Diff(want, rightsOf(groups, list(memberOf))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", memberOf, diff)
 		}

@@ -73,8 +73,8 @@ func (a *API) CancelRun(w http.ResponseWriter, r *http.Request) error {
 	return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		op := model.OpCancelRun
 		if body.Force {
-			if err := auth.AsOperator(auth.CallerOf(r), r, run); err != nil { // it would skip the cleanup that the job's author wants
-				return 0, nil, fmt.Errorf("%w; cancel the run without force", err)
+			if caller := auth.CallerOf(r); !caller.IsOperatorOf(run.Namespace) {
+				return 0, nil, respond.Forbidden("%s is a runner, and only an operator may skip the cleanup of a run: cancel it without force", caller.Subject())
 			}
 			op = model.OpAbortRun
 		}
