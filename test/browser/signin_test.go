@@ -154,10 +154,10 @@ func startProxiedSite(t *testing.T) *proxiedSite {
 	const secret = "client secret"
 	p := &proxiedSite{proxy: newProxy(t), home: t.TempDir()}
 	var issuer string
-	p.provider, issuer = startProvider(t, p.proxy.url+"/login-callback", secret, `{"wendy": ["staff", "web-team"], "stranger": ["sales"]}`)
+	p.provider, issuer = startProvider(t, p.proxy.url+"/login-callback", secret, `{"wendy": ["staff", "web-team"], "sue": ["web-team", "support"], "stranger": ["sales"]}`)
 	keyFile := cluster.NewKeyFile(t)
 	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
-	settings := strings.NewReplacer("https://id.example.com", issuer, "https://ops.example.com/rota", p.proxy.url,
+	settings := strings.NewReplacer("https://id.example.com", issuer, "https://ops.example.com/rota", p.proxy.url, "web/restart", "shop/restart",
 		"/etc/rota/oidc-secret", writeFile(t, filepath.Join(t.TempDir(), "secret"), []byte(secret+"\n"))).Replace(example(t, "hcl agent"))
 	for _, n := range c.Nodes {
 		n.Set(fmt.Sprintf("key_file = %q\n%s", keyFile, settings))

@@ -1,4 +1,7 @@
 import { render } from "preact";
+import { get } from "./api/client";
+import { identity, isRunner } from "./api/identity";
+import type { Identity } from "./api/schema";
 import { prefixLinks } from "./base";
 import { loadLanguage } from "./i18n/i18n";
 import { connect } from "./live/live";
@@ -13,9 +16,12 @@ import "./styles/index.css";
 prefixLinks();
 startTheme();
 startRouter();
-restoreNamespace();
-startShortcuts();
+// The role determines which requests the page may make. If this request fails, Account repeats it.
+[identity.value] = await Promise.all([get<Identity>("/v1/whoami").catch(() => undefined), loadLanguage()]);
 startClock();
-connect();
-await loadLanguage();
+if (!isRunner()) {
+  restoreNamespace();
+  startShortcuts();
+  connect();
+}
 render(<App />, document.getElementById("app") ?? document.body);

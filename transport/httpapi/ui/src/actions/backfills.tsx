@@ -13,9 +13,10 @@ import { zoneFor } from "../time/zone";
 import { jobApi, jobId, jobLabel, url, type Params } from "../urls";
 import { field, type Action } from "./ActionDialog";
 import { Check, Field, optionalField, Select, timeField, TimeField } from "./fields";
-import { givenParams, inNamespaceOf, ParamFields } from "./jobs";
+import { inNamespaceOf } from "./jobs";
 import { Preview } from "./Preview";
 import { retry } from "./runs";
+import { givenParams, ParamFields } from "./start";
 
 export const skipReasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "restored"];
 

@@ -6,6 +6,7 @@ import { nodeApi } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
 import { durationField } from "./durationField";
 import { Check, Field, Select } from "./fields";
+import { labelPairs, parseLabels } from "./labels";
 
 const outOfUse = ["draining", "maintenance", "standby"] as const;
 
@@ -60,4 +61,41 @@ export const putInUse = (nodes: Node[]): Action => ({
     nodes.filter((node) => [...outOfUse, "faulty"].includes(node.set_status)),
     () => ({ status: "ready" }),
   ),
+});
+
+/** Sends only the labels that were changed in the dialog, so that a concurrent change of another label is kept. */
+async function saveLabels({ name, labels: old = {} }: Node, form: FormData): Promise<void> {
+  const labels = parseLabels(
+    field(form, "labels")
+      .split("\n")
+      .map((line) => line.trim())
+      .filter(Boolean),
+  );
+  const set = Object.entries(labels).filter(([key, value]) => old[key] !== value);
+  const remove = Object.keys(old).filter((key) => !Object.hasOwn(labels, key));
+  if (set.length + remove.length > 0) await send("POST", nodeApi(name, "/labels"), { set: Object.fromEntries(set), remove });
+}
+
+/** The labels of a server come from its settings, so only a worker has this action. */
+export const editLabels = (node: Node): Action => ({
+  verb: t("Edit labels"),
+  icon: "edit",
+  body: (
+    <label class="field">
+      {t("Labels")}
+      <textarea
+        name="labels"
+        class="mono"
+        rows={6}
+        spellcheck={false}
+        autofocus
+        defaultValue={labelPairs(node.labels).join("\n")}
+      />
+      <small>{t("Write one key=value on each line. Work that has been placed stays where it is.")}</small>
+    </label>
+  ),
+  targets:
+    node.worker && node.status !== "left"
+      ? [{ name: node.name, requires: { to: "administer" }, perform: (form) => saveLabels(node, form) }]
+      : [],
 });

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { ApiError, asApiError, get, send } from "../api/client";
+import { identity, isOwnJob } from "../api/identity";
 import type { Answer } from "../api/query";
 import type { ChangedJob, OutdatedRuns, RunRecord } from "../api/schema";
 import { shortRun } from "../components/Links";
@@ -10,11 +11,14 @@ import { field, type Action, type Target } from "./ActionDialog";
 import { Check } from "./fields";
 
 /** What the actions need to know about a run. */
-export type RunRef = Pick<RunRecord, "id" | "namespace" | "job" | "state" | "archived">;
+export type RunRef = Pick<
+  RunRecord,
+  "id" | "namespace" | "job" | "state" | "archived" | "started_by" | "requested_by" | "caller" | "command"
+>;
 
 export const isActive = (run: RunRef) => run.state === "pending" || run.state === "running";
 
-export const canRetry = (run: RunRef) => !run.archived && (run.state === "failed" || run.state === "cancelled");
+export const canRetry = (run: RunRef) => !run.archived && !run.command && (run.state === "failed" || run.state === "cancelled");
 
 /** A run as the target of a POST request to a path below it. */
 export const runTarget = (run: RunRef, below: string): Target => ({
@@ -110,10 +114,20 @@ export function retry(selected: RunRef[]): Action {
   };
 }
 
+/** Whether the caller has started a run of one of its own jobs, or the run that called it. */
+function isOwnRun(run: RunRef): boolean {
+  const me = identity.value;
+  if (!me?.name || !me.jobs) return false;
+  return [run.started_by, ...(run.requested_by ?? [])].includes(me.name) && (!!run.caller || isOwnJob(jobId(run)));
+}
+
 export const cancel = (runs: RunRef[]): Action => ({
   verb: t("Cancel run"),
   icon: "cross",
   dangerous: true,
   body: <p>{t("Running tasks are stopped, and the remaining tasks are cancelled.")}</p>,
-  targets: runs.filter(isActive).map((run) => runTarget(run, "/cancel")),
+  targets: runs.filter(isActive).map((run) => ({
+    ...runTarget(run, "/cancel"),
+    requires: { to: "operate", namespace: run.namespace, granted: isOwnRun(run) },
+  })),
 });

@@ -3,8 +3,9 @@
 import { signal } from "@preact/signals";
 import { onChange } from "../live/live";
 import { knownZone } from "../time/wallclock";
-import { url, type JobId } from "../urls";
+import { splitJob, url, type JobId } from "../urls";
 import { get } from "./client";
+import { isRunner } from "./identity";
 import type { Timezones } from "./schema";
 
 interface JobInfo {
@@ -44,6 +45,7 @@ async function fetchWaiting(): Promise<void> {
 
 /** Returns undefined until the job has been fetched. The calling component is then rendered again. */
 export function jobInfo(job: JobId): JobInfo | undefined {
+  if (isRunner(splitJob(job).namespace)) return undefined;
   if (revision.value >= 0 && !asked.has(job)) {
     asked.add(job);
     if (waiting.push(job) === 1) setTimeout(() => void fetchWaiting());

@@ -1,3 +1,4 @@
+import { isRunner } from "../api/identity";
 import { jobInfo } from "../api/jobInfo";
 import { t, word } from "../i18n/i18n";
 import { jobId, jobLabel, jobPage, nodePage, runPage, splitJob, type JobId } from "../urls";
@@ -37,6 +38,13 @@ export function JobLink({ id }: { id: JobId }) {
 
 /** A link to a job in a record of the past, which says so if the job has been deleted since. */
 export function PastJobLink({ id }: { id: JobId }) {
+  if (isRunner(splitJob(id).namespace)) {
+    return (
+      <span class="name" title={id}>
+        <JobName id={id} />
+      </span>
+    );
+  }
   return (
     <a class="name" href={jobPage(id)} title={id}>
       <JobName id={id} />
@@ -46,11 +54,12 @@ export function PastJobLink({ id }: { id: JobId }) {
 }
 
 /** The column of a table whose rows are past records of jobs. */
-export const pastJobColumn = <T extends { namespace: string; job: string }>(): Column<T> => ({
+export const pastJobColumn = <T extends { namespace: string; job: string; command?: string }>(): Column<T> => ({
   title: t("Job"),
   least: 180,
-  text: (row) => jobLabel(jobId(row)),
-  cell: (row) => <PastJobLink id={jobId(row)} />,
+  text: (row) => row.command ?? jobLabel(jobId(row)),
+  // The job of a command is removed when its run ends.
+  cell: (row) => (row.command ? <code title={row.command}>{row.command}</code> : <PastJobLink id={jobId(row)} />),
 });
 
 /** The first ten characters of an ID are a time, which the runs of one second share. */
@@ -70,11 +79,15 @@ export function NodeLinks({ names = [] }: { names?: (string | undefined)[] }) {
   if (known.length === 0) return <None />;
   return (
     <span class="spaced">
-      {known.map((name) => (
-        <a key={name} href={nodePage(name)}>
-          {name}
-        </a>
-      ))}
+      {known.map((name) =>
+        isRunner() ? (
+          <span key={name}>{name}</span>
+        ) : (
+          <a key={name} href={nodePage(name)}>
+            {name}
+          </a>
+        ),
+      )}
     </span>
   );
 }

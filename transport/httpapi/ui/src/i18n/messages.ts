@@ -12,6 +12,7 @@ import type jobs from "./zh/jobs.json";
 import type lists from "./zh/lists.json";
 import type overview from "./zh/overview.json";
 import type runs from "./zh/runs.json";
+import type selfservice from "./zh/selfservice.json";
 import type timeline from "./zh/timeline.json";
 import type trends from "./zh/trends.json";
 
@@ -28,5 +29,6 @@ export type Text =
   | keyof typeof lists
   | keyof typeof overview
   | keyof typeof runs
+  | keyof typeof selfservice
   | keyof typeof timeline
   | keyof typeof trends;

@@ -42,6 +42,8 @@ function Line({ row, next, zone, chosen }: { row: Row; next?: Row; zone: string;
 interface Props {
   attempt: AttemptRef;
   job: JobId;
+  /** Whether to offer a search in the other runs of the job. */
+  searchesJob: boolean;
   running: boolean;
   title: ComponentChildren;
   actions: ComponentChildren;
@@ -52,7 +54,7 @@ interface Props {
 }
 
 /** The output of one attempt. It opens at the end, follows until it is scrolled up, and holds a megabyte or two at a time. */
-export function Log({ attempt, job, running, title, actions, line = "", children }: Props) {
+export function Log({ attempt, job, searchesJob, running, title, actions, line = "", children }: Props) {
   const [reader] = useState(() => new LogReader(attempt));
   /** The match that was last chosen. */
   const [chosen, setChosen] = useState<LinePosition | undefined>(() => parsePosition(line));
@@ -145,7 +147,7 @@ export function Log({ attempt, job, running, title, actions, line = "", children
       {dropped && top === 0 && (
         <Notice tone="info">{t("The beginning was dropped: the task printed more than its output_limit.")}</Notice>
       )}
-      {wanted && (
+      {wanted && searchesJob && (
         <a class="search-all" href={jobPage(job, "logs", { grep: quoted(wanted), ignore_case: true })}>
           {t("Search all runs of this job")}
         </a>

@@ -1,7 +1,8 @@
 import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
 import { deleteJobs } from "../actions/deleteJobs";
-import { pause, release, resume, start } from "../actions/jobs";
+import { pause, release, resume } from "../actions/jobs";
+import { start } from "../actions/start";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";

@@ -43,7 +43,7 @@ function RunCause({ run }: { run: RunRecord }) {
 
 export const sideRunText = () =>
   t(
-    "This is a side run, because it was given other parameters. Its success starts no follower, satisfies no wait, and ends no other failure.",
+    "This is a side run, because it was given other parameters or nodes. Its success starts no follower, satisfies no wait, and ends no other failure.",
   );
 
 export const runColumns = (): Column<RunRecord>[] => [

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { identity } from "../api/identity";
+import { identity, isRunner } from "../api/identity";
 import { claimTab } from "../api/owner";
 import { useQuery } from "../api/query";
 import type { Identity } from "../api/schema";
@@ -16,6 +16,8 @@ export function Account() {
   const [opened, setOpened] = useState(false);
   useEffect(() => {
     if (!me) return;
+    // Another tab has signed in as someone else. A runner's page has no event stream, so it must start again.
+    if (identity.peek() && isRunner() !== (me.role === "runner")) location.reload();
     identity.value = me;
     if (claimTab(me)) observed.value = [];
   }, [me]);

@@ -7,6 +7,7 @@ import { Notice } from "../components/Page";
 import { t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
+import { jobId, jobLabel } from "../urls";
 
 /** Shows the caller's rights, and signs out. */
 export function AccountDialog({ me, onClose }: { me: Identity; onClose: () => void }) {
@@ -16,6 +17,8 @@ export function AccountDialog({ me, onClose }: { me: Identity; onClose: () => vo
     [t("Role"), word(me.role)],
     [me.isolated ? t("Limited to namespaces") : t("Can change namespaces"), me.namespaces?.join(", ")],
     [t("Jobs run as"), me.as?.join(", ")],
+    [t("My jobs"), me.jobs?.map((job) => jobLabel(jobId(job))).join(", ")],
+    [t("Groups"), me.groups?.join(", ")],
     [t("Valid until"), me.expires_at && timeText(Date.parse(me.expires_at), zoneFor())],
   ];
   return (

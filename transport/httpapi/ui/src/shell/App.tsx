@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { ActionDialog } from "../actions/ActionDialog";
+import { isRunner } from "../api/identity";
 import { loading } from "../api/query";
 import { Empty, Loading, NotFound, Notice, Page } from "../components/Page";
 import { Toasts } from "../components/Toasts";
@@ -25,6 +26,7 @@ const pages = new Map<string, () => JSX.Element>([
   ["tasks", () => whenLoaded(({ Tasks }) => <Tasks />)],
   ["timeline", () => <Timeline />],
   ["jobs", () => <Jobs />],
+  ["my-jobs", () => whenLoaded(({ MyJobs }) => <MyJobs />)],
   ["runs", () => whenLoaded(({ Runs }) => <Runs />)],
   ["ledger", () => whenLoaded(({ Ledger }) => <Ledger />)],
   ["trends", () => whenLoaded(({ Slowdowns }) => <Slowdowns />)],
@@ -66,6 +68,7 @@ function partsOf(address: string): string[] {
 
 function viewOf(address: string): JSX.Element {
   const [section = "", first, second, tab = "history", ...rest] = partsOf(address);
+  if (isRunner() && !(section === "runs" && first)) return whenLoaded(({ MyJobs }) => <MyJobs />);
   if (!first) return pages.get(section)?.() ?? <NotFound />;
   if (section === "runs" && !second) return whenLoaded(({ Run }) => <Run key={first} id={first} />);
   if (section === "nodes" && !second) return whenLoaded(({ Node }) => <Node key={first} name={first} />);
@@ -97,9 +100,9 @@ export function App() {
       <button class="skip" onClick={() => document.querySelector("main")?.focus()}>
         {t("Skip to the content")}
       </button>
-      <Navigation />
+      {!isRunner() && <Navigation />}
       <Header />
-      <Banner />
+      {!isRunner() && <Banner />}
       <main tabIndex={-1} aria-busy={loading}>
         <View key={partsOf(path.value)[0]} />
       </main>

@@ -1,3 +1,4 @@
+import { isRunner } from "../api/identity";
 import { Choice } from "../components/Choice";
 import { Icon } from "../components/Icon";
 import { language, t } from "../i18n/i18n";
@@ -38,20 +39,24 @@ function ThemeButton() {
 export function Header() {
   return (
     <header class="header">
-      <Connection />
-      <button class="find" title={t("Go to…")} onClick={() => (overlay.value = "palette")}>
-        <Icon name="search" />
-        <span>{t("Go to…")}</span>
-        <kbd>Ctrl K</kbd>
-      </button>
+      {isRunner() ? (
+        <a class="home" href="/ui/">
+          {t("My jobs")}
+        </a>
+      ) : (
+        <>
+          <Connection />
+          <button class="find" title={t("Go to…")} onClick={() => (overlay.value = "palette")}>
+            <Icon name="search" />
+            <span>{t("Go to…")}</span>
+            <kbd>Ctrl K</kbd>
+          </button>
+        </>
+      )}
       <Choice
         label={t("Time zone")}
         value={zoneChoice.value}
-        options={[
-          ["mine", t("My time")],
-          ["job", t("Job's time")],
-          ["utc", "UTC"],
-        ]}
+        options={[["mine", t("My time")], ...(isRunner() ? [] : [["job", t("Job's time")] as const]), ["utc", "UTC"]]}
         onChange={(zone) => (zoneChoice.value = zone)}
       />
       <Choice

@@ -1,6 +1,6 @@
 import { Dialog } from "../components/Dialog";
 import { t } from "../i18n/i18n";
-import { sections } from "./sections";
+import { isOffered, sections } from "./sections";
 import { overlay } from "./shortcuts";
 
 function Keys({ rows }: { rows: [keys: string, meaning: string][] }) {
@@ -24,7 +24,7 @@ export function Help() {
   return (
     <Dialog title={t("Keyboard shortcuts")} wide onClose={() => (overlay.value = null)}>
       <div class="columns">
-        <Keys rows={sections.map(({ key, title }) => [`g ${key}`, t(title)])} />
+        <Keys rows={sections.filter(isOffered).map(({ key, title }) => [`g ${key}`, t(title)])} />
         <Keys
           rows={[
             ["Ctrl K", t("Go to a job, run, node or page")],

@@ -7,7 +7,7 @@ import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import icon from "../icon.svg";
 import { path } from "../router";
-import { linkOf, sections, type Section } from "./sections";
+import { isOffered, linkOf, sections, type Section } from "./sections";
 import { overlay } from "./shortcuts";
 
 /** The sections of the pages that have no entry of their own. */
@@ -34,6 +34,7 @@ export function Navigation() {
       </div>
       {sections
         .filter(({ admin }) => !admin || !denial({ to: "administer" }))
+        .filter(isOffered)
         .filter((section) => showUnused || section === current || !isUnused(section))
         .map((section) => (
           <Fragment key={section.path}>

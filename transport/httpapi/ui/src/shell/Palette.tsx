@@ -6,7 +6,7 @@ import { Icon, type IconName } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import { navigate } from "../router";
 import { jobId, jobLabel, jobPage, nodePage, runPage, url } from "../urls";
-import { linkOf, sections } from "./sections";
+import { isOffered, linkOf, sections } from "./sections";
 import { overlay } from "./shortcuts";
 
 interface Entry {
@@ -26,6 +26,7 @@ function useEntries(text: string): Entry[] {
   const names = (nodes.data?.items ?? []).map(({ name }) => name).filter(fits);
   return [
     ...sections
+      .filter(isOffered)
       .filter(({ title }) => fits(title) || fits(t(title)))
       .map((section) => ({ icon: section.icon, label: t(section.title), to: linkOf(section) })),
     ...jobIds.map((id): Entry => ({ icon: "jobs", label: jobLabel(id), to: jobPage(id) })),

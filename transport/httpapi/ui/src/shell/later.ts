@@ -16,6 +16,7 @@ export { Failures } from "../pages/failures/Failures";
 export { Form } from "../pages/form/Form";
 export { Job } from "../pages/job/Job";
 export { Ledger } from "../pages/ledger/Ledger";
+export { MyJobs } from "../pages/MyJobs";
 export { Node } from "../pages/nodes/Node";
 export { Nodes } from "../pages/nodes/Nodes";
 export { Run } from "../pages/run/Run";

@@ -1,3 +1,4 @@
+import { identity } from "../api/identity";
 import { rememberedNamespace } from "../api/inventory";
 import type { IconName } from "../components/Icon";
 import type { Text } from "../i18n/i18n";
@@ -14,6 +15,8 @@ export interface Section {
   group?: Text;
   /** The navigation shows it only to admins. */
   admin?: boolean;
+  /** The navigation shows it only to callers whose token or groups name jobs. */
+  ownJobs?: boolean;
   /** The navigation hides it unless the inventory lists this feature. */
   feature?: string;
   /** The page has a namespace picker. */
@@ -26,6 +29,7 @@ export const sections: readonly Section[] = [
   { path: "/ui/failures", title: "Failures", icon: "alert", key: "f", namespaced: true },
   { path: "/ui/timeline", title: "Timeline", icon: "timeline", key: "t", namespaced: true },
   { path: "/ui/jobs", title: "Jobs", icon: "jobs", key: "j", namespaced: true },
+  { path: "/ui/my-jobs", title: "My jobs", icon: "person", key: "m", ownJobs: true },
   { path: "/ui/runs", title: "Runs", icon: "play", key: "r", namespaced: true },
   { path: "/ui/ledger", title: "Ledger", icon: "ledger", key: "l", namespaced: true },
   { path: "/ui/trends", title: "Trends", icon: "trends", key: "d", namespaced: true },
@@ -43,6 +47,9 @@ export const sections: readonly Section[] = [
   { path: "/ui/apply", title: "Apply", icon: "edit", key: "a", group: "Tools" },
   { path: "/ui/cron", title: "Cron", icon: "clock", key: "c" },
 ];
+
+/** Whether a section has anything for the caller. */
+export const isOffered = ({ ownJobs }: Section): boolean => !ownJobs || !!identity.value?.jobs;
 
 /** The address of a section, in the namespace that was picked last. All other links state their namespace themselves. */
 export const linkOf = ({ path, namespaced }: Section) => url(path, { ns: namespaced && rememberedNamespace() });

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { get } from "../api/client";
+import { isRunner } from "../api/identity";
 import type { Clock } from "../api/schema";
 
 let offset = 0;
@@ -13,6 +14,7 @@ export const clusterTime = () => Date.now() + offset;
 export const now = signal(clusterTime());
 
 async function synchronise(): Promise<void> {
+  if (isRunner()) return;
   const asked = Date.now();
   const clock = await get<Clock>("/v1/clock").catch(() => undefined);
   if (!clock?.time) return;

@@ -40,11 +40,13 @@ const revoke = ({ name, role }: Token): Action => ({
 const stateOf = (token: Token) =>
   token.revoked_at ? "revoked" : token.expires_at && millis(token.expires_at) <= clusterTime() ? "expired" : "valid";
 
-const rightsOf = ({ role, isolated, job, namespaces, as }: Token) =>
+const rightsOf = ({ role, isolated, job, jobs, groups, namespaces, as }: Token) =>
   [
     word(role),
     isolated && t("isolated"),
     job && jobLabel(jobId(job)),
+    jobs?.map((each) => jobLabel(jobId(each))).join(", "),
+    groups?.map((group) => `group:${group}`).join(", "),
     namespaces?.join(", "),
     as && t("as {users}", { users: as.join(", ") }),
   ]

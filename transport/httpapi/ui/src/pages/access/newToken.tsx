@@ -7,6 +7,7 @@ import { Check, Field, listField, optionalField, Select } from "../../actions/fi
 import { send } from "../../api/client";
 import type { CreateToken, NewToken } from "../../api/schema";
 import { t, word } from "../../i18n/i18n";
+import { splitJob } from "../../urls";
 
 /** The format of the secret part, as in fsm/model. The size of the alphabet divides 256, so each letter is equally likely. */
 const alphabet = "abcdefghijklmnopqrstuvwxyz234567";
@@ -21,6 +22,8 @@ async function create(form: FormData): Promise<NewToken> {
     isolated: form.has("isolated"),
     namespaces: listField(form, "namespaces"),
     as: listField(form, "as"),
+    jobs: listField(form, "jobs").map(splitJob),
+    groups: listField(form, "groups"),
     expires_in: durationField(form, "expires", "90d"),
     digest: btoa(String.fromCharCode(...digest)),
   };
@@ -38,10 +41,13 @@ function TokenFields() {
       <Select
         name="role"
         label={t("Role")}
-        options={["viewer", "operator", "admin"].map((name) => [name, word(name)])}
+        options={["viewer", "runner", "operator", "admin"].map((name) => [name, word(name)])}
         onChange={(event) => setRole(event.currentTarget.value)}
       />
-      {role !== "admin" && (
+      {role === "runner" && (
+        <Field name="jobs" label={t("Jobs")} placeholder="web/restart" required hint={t("Separated by commas.")} />
+      )}
+      {role !== "admin" && role !== "runner" && (
         <Check
           name="isolated"
           label={t("Isolated: it can read only its own namespaces")}
@@ -64,6 +70,7 @@ function TokenFields() {
           hint={t("Users, separated by commas. Without a user, the token cannot apply or delete jobs.")}
         />
       )}
+      <Field name="groups" label={t("Groups")} hint={t("Separated by commas. An approval can name a group as its approver.")} />
       <Field
         name="expires"
         label={t("Expires after")}

@@ -14,7 +14,7 @@ import { formDraftName, passToEditor } from "../apply/drafts";
 import { OriginNotice, printJob, readJob, useVersions } from "../apply/source";
 import type { JobSpec } from "./draft";
 import { Alerts } from "./Alerts";
-import { Duration, Input, invalidInputs, Item, Select, type SectionProps } from "./fields";
+import { Duration, Input, invalidInputs, Item, ListInput, Select, type SectionProps } from "./fields";
 import { Params } from "./Params";
 import { Placement } from "./Placement";
 import { Review, useReview } from "./Review";
@@ -75,6 +75,13 @@ function General({ spec, change, problemsOf, isNew }: SectionProps & { isNew: bo
           name="run-timeout"
           value={spec.timeout}
           onChange={(timeout) => change({ timeout })}
+        />
+        <ListInput
+          label={t("Shared with namespaces")}
+          name="shared_with"
+          hint={t("Their jobs may follow this job or wait for it.")}
+          value={spec.shared_with}
+          onChange={(namespaces) => change({ shared_with: namespaces })}
         />
       </Item>
     </Card>

@@ -62,6 +62,11 @@ export function Params({ spec, change, problemsOf }: SectionProps) {
               checked={param.required}
               onChange={(required) => edit({ required, default: required ? undefined : "" })}
             />
+            <Check
+              label={t("Sensitive: seal and mask its value")}
+              checked={param.sensitive}
+              onChange={(sensitive) => edit({ sensitive })}
+            />
           </Item>
         );
       })}

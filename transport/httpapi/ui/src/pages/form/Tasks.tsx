@@ -5,7 +5,7 @@ import { t } from "../../i18n/i18n";
 import { routingNames } from "../job/Handlers";
 import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
-import { Check, Checks, Duration, Input, Item, Select, TaskText, type SectionProps } from "./fields";
+import { Check, Checks, Duration, Input, Item, ListInput, Select, TaskText, type SectionProps } from "./fields";
 import {
   capabilities,
   driverChange,
@@ -241,6 +241,24 @@ export function Tasks({ spec, change, problemsOf }: SectionProps) {
             )}
 
             <Work key={driver} task={task} change={edit} />
+            {driver === "approval" && (
+              <>
+                <ListInput
+                  label={t("Approvers")}
+                  name="approvers"
+                  wide
+                  placeholder="group:release-managers, oidc:ada@example.com"
+                  hint={t("Separated by commas. Leave empty to let every operator decide.")}
+                  value={task.approvers}
+                  onChange={(approvers) => edit({ approvers })}
+                />
+                <Check
+                  label={t("Whoever requested the run cannot approve it.")}
+                  checked={task.exclude_starter}
+                  onChange={(on) => edit({ exclude_starter: on })}
+                />
+              </>
+            )}
             {runsProcess(task) && <Environment task={task} change={edit} />}
 
             {tasks.length > 1 && (

@@ -9,6 +9,7 @@ import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { parseDuration } from "../../time/wallclock";
 import type { JobSpec } from "./draft";
+import { splitList } from "./spec";
 import { storedText } from "./templates";
 
 export interface SectionProps {
@@ -71,6 +72,18 @@ export function Input({ label, value, onChange, error, hint = error, rows, wide,
       {hint && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   );
+}
+
+type ListProps = Omit<InputProps, "value" | "onChange"> & { value?: string[]; onChange: (value: string[]) => void };
+
+/** Edits a list whose items are separated by commas. */
+export function ListInput({ value = [], onChange, ...input }: ListProps) {
+  const [typed, setTyped] = useState(value.join(", "));
+  const type = (text: string) => {
+    setTyped(text);
+    onChange(splitList(text));
+  };
+  return <Input {...input} value={typed} onChange={type} />;
 }
 
 /** Edits a string of a task that accepts references. */

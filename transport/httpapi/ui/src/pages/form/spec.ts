@@ -109,7 +109,7 @@ export function withWholeLines(spec: JobSpec, original?: JobSpec): JobSpec {
   return { ...spec, tasks: spec.tasks?.map((task) => ({ ...task, command: whole(task) })) };
 }
 
-const splitList = (text: string) =>
+export const splitList = (text: string) =>
   text
     .split(/[,，]/)
     .map((value) => value.trim())

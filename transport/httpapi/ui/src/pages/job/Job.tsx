@@ -1,7 +1,8 @@
 import type { JSX } from "preact";
 import { ActionButton } from "../../actions/ActionDialog";
 import { deleteJobs } from "../../actions/deleteJobs";
-import { pause, release, resume, start } from "../../actions/jobs";
+import { pause, release, resume } from "../../actions/jobs";
+import { start } from "../../actions/start";
 import { useQuery } from "../../api/query";
 import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -54,7 +55,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
     names && (
       <span class="spaced">
         {names.map((name) => (
-          <JobLink key={name} id={`${job.namespace}/${name}`} />
+          <JobLink key={name} id={name.includes("/") ? name : `${job.namespace}/${name}`} />
         ))}
       </span>
     );
@@ -101,6 +102,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [afterTitle(job.after_when), links(job.after)],
         [t("Time zone"), job.after && job.schedules.length === 0 && (job.spec?.timezone ?? t("Inherited from the upstream run"))],
         [t("Followed by"), links(job.followed_by)],
+        [t("Shared with namespaces"), job.spec?.shared_with?.join(", ")],
         ...definitionFacts(job),
         [t("Labels"), job.labels && <Labels of={job.labels} to={(label) => url("/ui/jobs", { label })} />],
       ]}

@@ -1,5 +1,5 @@
 import { ActionButton } from "../../actions/ActionDialog";
-import { drain, putInUse } from "../../actions/nodes";
+import { drain, editLabels, putInUse } from "../../actions/nodes";
 import { useQuery } from "../../api/query";
 import type { Node as ApiNode, NodeDetails, NodeError, RunRecordList, StartRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -148,6 +148,7 @@ export function Node({ name }: { name: string }) {
   const actions = (
     <>
       <ActionButton primary action={putInUse(nodes)} />
+      {node && <ActionButton action={editLabels(node)} />}
       <ActionButton action={drain(nodes, readyIn(summary))} />
     </>
   );

@@ -1,4 +1,5 @@
-import { BulkActions } from "../../actions/ActionDialog";
+import { ActionButton, BulkActions } from "../../actions/ActionDialog";
+import { runCommand } from "../../actions/command";
 import { drain, putInUse } from "../../actions/nodes";
 import { useQuery, type Freshness } from "../../api/query";
 import type { Node, NodeList, NodeSummary } from "../../api/schema";
@@ -110,7 +111,10 @@ function Workers({ summary }: { summary: NodeSummary }) {
       title={t("Workers")}
       class="workers"
       actions={
-        <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
+        <>
+          <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
+          {selection.rows.length > 0 && <ActionButton action={runCommand(selection.rows.map(({ name }) => name))} />}
+        </>
       }
     >
       <Filters>
@@ -151,7 +155,10 @@ export function Nodes() {
     <Page
       title={t("Nodes")}
       actions={
-        <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
+        <>
+          <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
+          <ActionButton action={runCommand(selection.rows.map(({ name }) => name))} />
+        </>
       }
     >
       <Failure of={servers} />

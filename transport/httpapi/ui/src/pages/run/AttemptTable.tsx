@@ -1,4 +1,5 @@
 import { useCallback, useMemo, useState } from "preact/hooks";
+import { isRunner } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { NodeList, Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -59,7 +60,9 @@ function useNodeNames(tries: Try[], first: number, last: number): Map<string, st
   const idsOf = (rows: Try[]) => [...new Set(rows.flatMap(({ attempt }) => attempt?.node || []))];
   const all = useMemo(() => idsOf(tries), [tries]);
   const ids = all.length > maxIds ? idsOf(tries.slice(first, last + 1)).slice(0, maxIds) : all;
-  const nodes = useQuery<NodeList>(ids.length > 0 ? url("/v1/nodes", { id: [...ids].sort().join() }) : null, { on: ["node"] });
+  const nodes = useQuery<NodeList>(ids.length > 0 && !isRunner() ? url("/v1/nodes", { id: [...ids].sort().join() }) : null, {
+    on: ["node"],
+  });
   return new Map(nodes.data?.items.map(({ id, name }) => [id, name]));
 }
 
@@ -110,13 +113,15 @@ export function AttemptTable({ run, tries, rows, order, shown }: Props) {
       ...sorting(hasCalls ? t("Executor or node") : t("Node"), "node", order),
       width: hasCalls ? 190 : 100,
       show: "minor",
-      cell: ({ attempt }) =>
-        attempt?.call?.executor ? (
+      cell: ({ attempt, shard }) =>
+        attempt?.call?.executor && !isRunner(run.namespace) ? (
           <a href={url("/ui/executors", { ns: run.namespace, app: attempt.call.app })} title={attempt.call.executor}>
             {attempt.call.executor.replace(/^http:\/\/|\/$/g, "")}
           </a>
         ) : (
-          <NodeLinks names={[names.get(attempt?.node ?? "")]} />
+          <NodeLinks
+            names={[names.get(attempt?.node ?? "") ?? (attempt?.node === shard?.attempt.node ? shard?.node_name : undefined)]}
+          />
         ),
     },
     { title: t("Timeline"), show: "minor", head: axisLabels || undefined, cell: (one) => <Bar one={one} axis={axis} /> },

@@ -1,6 +1,10 @@
 // The logs of a run that stand side by side. Each is a `task`, `shard` and `attempt` of the address.
 
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { isActive } from "../../actions/runs";
+import { isRunner } from "../../api/identity";
+import { useQuery } from "../../api/query";
 import type { Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
@@ -10,9 +14,9 @@ import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { Log } from "../../log/Log";
 import { param, params, withParams } from "../../router";
-import { jobId } from "../../urls";
+import { jobId, runApi } from "../../urls";
 import { AttemptName } from "./AttemptName";
-import { findTry, hasLog, mostTelling, type Try } from "./attempts";
+import { calledRunOf, findTry, hasLog, mostTelling, triesOf, type Try } from "./attempts";
 import { Values } from "./Values";
 
 export const maxLogs = 4;
@@ -38,12 +42,47 @@ export function showing(tries: Try[]): string {
   });
 }
 
-function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
-  const { task, shard, attempt, name, state } = one;
+/** Whether the caller can open the job of a run. The job of a command is removed when its run ends. */
+export const hasJobPage = (run: Run): boolean => !run.command && !isRunner(run.namespace);
+
+interface PaneProps {
+  run: Run;
+  one: Try;
+  others: Try[];
+  /** The name of the task or shard that has called this run, if the pane is on the page of the calling run. */
+  caller?: string;
+}
+
+/** Shows the most relevant log of a called run in place of the task that has called it, once that run has a log. */
+function CalledPane({
+  id,
+  caller,
+  others,
+  children,
+}: {
+  id: string;
+  caller: string;
+  others: Try[];
+  children: ComponentChildren;
+}) {
+  const { data: run } = useQuery<Run>(runApi(id, "", { no_output: true }), (called) => ({
+    on: ["run"],
+    run: id,
+    every: called && isActive(called) ? 1500 : undefined,
+  }));
+  const one = run && mostTelling(triesOf(run));
+  if (!run || !one || !(hasLog(one) || calledRunOf(one))) return <>{children}</>;
+  return <Pane key={one.key} run={run} one={one} others={others} caller={caller} />;
+}
+
+function Pane({ run, one, others, caller }: PaneProps) {
+  const { task, shard, attempt, state } = one;
+  const name = caller ? `${caller} › ${one.name}` : one.name;
   const title = (
     <>
       <AttemptName name={name} number={attempt?.number} />
       <Badge state={state} />
+      {caller && <RunLink id={run.id} />}
     </>
   );
   const close = others.length > 0 && (
@@ -51,11 +90,11 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
       <Icon name="cross" />
     </a>
   );
-  const called = shard?.child_run_id ?? task.child_run_id;
+  const called = calledRunOf(one);
   // The values change only together with these, so they need no polling.
   const values = <Values key={`${task.state} ${called ?? ""}`} run={run} one={one} />;
   if (!shard || !attempt || !hasLog(one)) {
-    return (
+    const card = (
       <Card title={title} actions={close}>
         {values}
         <Empty>
@@ -73,11 +112,27 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
         </Empty>
       </Card>
     );
+    return called ? (
+      <CalledPane key={called} id={called} caller={name} others={others}>
+        {card}
+      </CalledPane>
+    ) : (
+      card
+    );
   }
   const ref = { run: run.id, task: task.name, shard: shard.shard, attempt: attempt.number };
-  const line = others.length === 0 ? param("line") : "";
+  const line = others.length === 0 && !caller ? param("line") : "";
   return (
-    <Log key={line} attempt={ref} job={jobId(run)} running={!attempt.outcome} title={title} actions={close} line={line}>
+    <Log
+      key={line}
+      attempt={ref}
+      job={jobId(run)}
+      searchesJob={hasJobPage(run)}
+      running={!attempt.outcome}
+      title={title}
+      actions={close}
+      line={line}
+    >
       {values}
     </Log>
   );

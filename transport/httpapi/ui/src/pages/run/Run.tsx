@@ -1,6 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
 import { cancel, isActive } from "../../actions/runs";
+import { isRunner } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { Run as ApiRun, Why } from "../../api/schema";
 import { Choice } from "../../components/Choice";
@@ -10,7 +11,7 @@ import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page"
 import { dueOf, RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
 import { Time } from "../../components/Time";
-import { actorText, startedLate, starterText, Words } from "../../components/Words";
+import { actorText, OutcomeCause, startedLate, starterText, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
@@ -21,10 +22,10 @@ import { RunState, sideRunText } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptList } from "./AttemptList";
 import { isLarge } from "./choose";
-import { Logs, shownTries } from "./Logs";
+import { hasJobPage, Logs, shownTries } from "./Logs";
 import { retryRun, retryTask, updateRun } from "./retries";
 import { Summary } from "./Summary";
-import { waitingShard, Waits } from "./Waits";
+import { selectionText, waitingShard, Waits } from "./Waits";
 
 /** The page shows the previous success of at most this many tasks. */
 const maxSuccesses = 20;
@@ -49,9 +50,14 @@ function RunFacts({ run }: { run: ApiRun }) {
     <Facts
       rows={[
         [t("Run"), <span class="mono">{run.id}</span>],
-        [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
+        [t("Command"), run.command && <code class="command-line">{run.command}</code>],
+        [t("Namespace"), run.command && run.namespace],
+        [t("Version"), hasJobPage(run) && <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
         [t("Trigger"), word(run.trigger)],
         [t("Started by"), run.started_by && starterText(run)],
+        [t("Requested by"), run.requested_by?.map(actorText).join(", ")],
+        [t("Chosen nodes"), run.selection && selectionText(run.selection)],
+        [t("Tasks on other nodes"), run.selection?.elsewhere?.join(", ")],
         [t("Approved by"), run.approved_by?.join(", ")],
         [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), <Time at={dueOf(run)} job={job} />],
@@ -72,7 +78,11 @@ function RunFacts({ run }: { run: ApiRun }) {
 /** Why it waits, is slow or failed. Nothing where all is well. */
 function Trouble({ run }: { run: ApiRun }) {
   const address = runApi(run.id, "/why", { lang: language.value });
-  const why = useQuery<Why>(address, { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
+  const why = useQuery<Why>(isRunner(run.namespace) ? null : address, {
+    on: ["run"],
+    run: run.id,
+    every: isActive(run) ? 2000 : undefined,
+  }).data;
   if (!why?.cause) return null;
   if (isActive(run) && run.tasks?.some((task) => task.name === why.cause?.task && waitingShard(task))) return null; // Waits shows it
   const wasLate = run.state === "succeeded" && why.cause.kind !== "slow";
@@ -134,6 +144,11 @@ function Details({ run }: { run: ApiRun }) {
       {run.side && <Notice tone="info">{sideRunText()}</Notice>}
       <Marks run={run} />
       <Trouble run={run} />
+      {isRunner(run.namespace) && run.state !== "succeeded" && (run.failure ?? run.reason) && (
+        <Notice tone="warn">
+          <OutcomeCause of={run} job={jobId(run)} />
+        </Notice>
+      )}
       <Waits run={run} />
       <Card title={t("Tasks")} actions={choice} class="attempts">
         {isLarge(tries) && <Summary tries={tries} />}
@@ -163,9 +178,12 @@ export function Run({ id }: { id: string }) {
   const run = answer.data;
   return (
     <Page
-      title={run ? t("Run of {job}", { job: jobLabel(jobId(run)) }) : t("Run {id}", { id })}
+      title={
+        run?.command ? t("Run of a command") : run ? t("Run of {job}", { job: jobLabel(jobId(run)) }) : t("Run {id}", { id })
+      }
       heading={
-        run && (
+        run &&
+        !run.command && (
           <>
             <PastJobLink id={jobId(run)} /> <span class="muted">/</span> {t("Run")}
           </>
@@ -178,17 +196,21 @@ export function Run({ id }: { id: string }) {
         run &&
         !run.archived && (
           <>
-            <ActionButton primary action={retryRun(run, !!run.changed_jobs)} shortcut="r" />
-            {run.changed_jobs && <ActionButton action={retryRun(run, false)} />}
-            <ActionButton action={retryTask(run)} />
-            <ActionButton action={updateRun(run)} />
+            {!run.command && (
+              <>
+                <ActionButton primary action={retryRun(run, !!run.changed_jobs)} shortcut="r" />
+                {run.changed_jobs && <ActionButton action={retryRun(run, false)} />}
+                <ActionButton action={retryTask(run)} />
+                <ActionButton action={updateRun(run)} />
+              </>
+            )}
             <ActionButton action={cancel([run])} />
           </>
         )
       }
     >
       <Await of={answer}>{(data) => <Details key={language.value} run={data} />}</Await>
-      {answer.error?.status === 404 && (
+      {answer.error?.status === 404 && !isRunner() && (
         <p>
           {t("A skipped time has no run, and an old run may no longer be kept. The ledger may still show the outcome.")}{" "}
           <a href="/ui/ledger">{t("Ledger")}</a>

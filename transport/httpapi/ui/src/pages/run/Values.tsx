@@ -1,3 +1,4 @@
+import { isRunner } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { ItemList, Run, TaskValues } from "../../api/schema";
 import { Facts, Failure } from "../../components/Page";
@@ -29,7 +30,8 @@ function Items({ list: { first = [], total, dropped } }: { list: ItemList }) {
 
 /** What a task and its shard were given, and what the task has passed on. It reads only the values of this shard. */
 export function Values({ run, one: { task, shard } }: { run: Run; one: Try }) {
-  const answer = useQuery<TaskValues>(runApi(run.id, `/tasks/${encodeURIComponent(task.name)}/values`, { shard: shard?.shard }));
+  const address = runApi(run.id, `/tasks/${encodeURIComponent(task.name)}/values`, { shard: shard?.shard });
+  const answer = useQuery<TaskValues>(isRunner(run.namespace) || run.command ? null : address);
   const { shard_items: given, shard_range: range, call_params: passed, output, items } = answer.data ?? {};
   // The name of a shard is often its item or range, and outlives them.
   const repeatsName = shard?.name === range || (given?.total === 1 && shard?.name === given.first?.[0]);
@@ -38,8 +40,8 @@ export function Values({ run, one: { task, shard } }: { run: Run; one: Try }) {
       <Failure of={answer} />
       <Facts
         rows={[
-          [t("Shard number"), shard?.name && String(shard.shard)],
-          [t("Shard name"), shard?.name && !repeatsName && codes([shard.name])],
+          [t("Shard number"), shard?.name && !task.per_node && String(shard.shard)],
+          [task.per_node ? t("Node") : t("Shard name"), shard?.name && !repeatsName && codes([shard.name])],
           [t("Items of the shard"), given && <Items list={given} />],
           [t("Range of the shard"), range && codes([range])],
           [t("Parameters of the run"), paramsOf(run.params)],

@@ -98,8 +98,11 @@ export function triesOf({ tasks = [] }: Run): Try[] {
     const skippedSince = task.state === "skipped" && !task.skipped;
     // Shards that max_failures has kept from starting have no rows of their own.
     const unmade = task.state === "failed" ? task.shards - task.items.length : 0;
+    const hosts = task.not_reached
+      ? ` (${task.not_reached.slice(0, 20).join(", ")}${task.not_reached.length > 20 ? ", …" : ""})`
+      : "";
     const rest: Try[] =
-      unmade > 0 ? [{ ...whole, counts: false, why: t("Shards that were not started: {n}", { n: unmade }) }] : [];
+      unmade > 0 ? [{ ...whole, counts: false, why: t("Shards that were not started: {n}", { n: unmade }) + hosts }] : [];
     const ofShards = task.items.map((shard) => triesOfShard(task, shard));
     if (skippedSince || task.marked_done) {
       return [...[...ofShards.flat(), ...leftOut].map((one) => ({ ...one, result: task.state, counts: false })), whole];
@@ -111,13 +114,16 @@ export function triesOf({ tasks = [] }: Run): Try[] {
 
 export const hasLog = ({ attempt }: Try) => !!(attempt?.started_at && attempt.node);
 
+/** The ID of the run that a row's task or shard has called. */
+export const calledRunOf = ({ task, shard }: Try): string | undefined => shard?.child_run_id ?? task.child_run_id;
+
 /** The attempt that a person came for: the last of a shard that failed, or else one that runs, or else the latest. */
 export function mostTelling(tries: Try[]): Try | undefined {
   const logged = tries.filter(hasLog);
   const failed = logged.find(({ shard, task }) => shard?.state === "failed" && !task.marked_done)?.shard;
   // A shard that has failed without a log, such as the call of another job, still shows why.
   const failure = logged.findLast(({ shard }) => shard === failed) ?? tries.find((one) => one.counts && one.result === "failed");
-  return failure ?? logged.find(({ state }) => state === "running") ?? logged.at(-1);
+  return failure ?? logged.find(({ state }) => state === "running") ?? logged.at(-1) ?? tries.findLast(calledRunOf);
 }
 
 /** The attempt that an address names. Without a shard it is the most telling of the task, without a number the latest. */

@@ -1,0 +1,124 @@
+// The dialog that starts a run.
+
+import { useCallback } from "preact/hooks";
+import { ApiError, get, send } from "../api/client";
+import { denial, identity, isOwnJob, isRunner } from "../api/identity";
+import { useQuery } from "../api/query";
+import type { Job, Param, Run, RunNodes, Security } from "../api/schema";
+import { t } from "../i18n/i18n";
+import { navigate } from "../router";
+import { zoneFor } from "../time/zone";
+import { jobApi, jobId, jobLabel, runPage, type JobId } from "../urls";
+import { field, type Action, type Target } from "./ActionDialog";
+import { Field, optionalField, Select, timeField, TimeField } from "./fields";
+import { inNamespaceOf } from "./jobs";
+import { labelPairs } from "./labels";
+import { chosenNodes, NodeChoice, PlannedNodes } from "./NodeChoice";
+import { Preview } from "./Preview";
+
+/** A password field. It is disabled if its value would cross the network unencrypted. */
+function SensitiveField({ hint, ...input }: { name: string; label: string; hint?: string; required?: boolean }) {
+  const encrypted = location.protocol === "https:";
+  const security = useQuery<Security>(encrypted ? null : "/v1/secure").data;
+  const canSend = encrypted || !!security?.dev;
+  const note = canSend || !security ? hint : t("A sensitive value requires an HTTPS connection.");
+  return <Field {...input} type="password" autocomplete="new-password" disabled={!canSend} hint={note} />;
+}
+
+function ParamField({ param }: { param: Param }) {
+  const shared = { name: `param ${param.name}`, label: param.name, hint: param.description, required: param.required };
+  if (param.sensitive) return <SensitiveField {...shared} />;
+  const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);
+  if (!choices) return <Field {...shared} placeholder={param.default} />;
+  const unset = param.default === undefined ? "" : t("Default: {value}", { value: param.default });
+  return <Select {...shared} options={[["", unset], ...choices.map((choice) => [choice, choice] as const)]} />;
+}
+
+export const ParamFields = ({ params }: { params: Param[] }) => (
+  <>
+    {params.map((param) => (
+      <ParamField key={param.name} param={param} />
+    ))}
+  </>
+);
+
+/** The values that were entered into ParamFields. */
+export const givenParams = (form: FormData, params: Param[]) =>
+  Object.fromEntries(params.map(({ name }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value));
+
+/** `crypto.randomUUID` is missing where the page is served without TLS. */
+const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/** If `single` is true, the dialog has a choice of nodes, and the new run is opened. */
+function targetOf(id: JobId, params: Param[], zone: string, single: boolean): Target {
+  let key = "";
+  const perform = async (form: FormData) => {
+    const body = {
+      params: givenParams(form, params),
+      nodes: single ? chosenNodes(form) : undefined,
+      time: optionalField(form, "time"),
+      at: timeField(form, "at", zone),
+    };
+    key ||= randomKey();
+    try {
+      const run = await send<Run>("POST", jobApi(id, "/run"), body, { "Idempotency-Key": key });
+      if (single) navigate(runPage(run.id));
+    } catch (error) {
+      // A refusal is certain, and its key would be refused again.
+      if (error instanceof ApiError && error.status >= 400 && error.status < 500) key = "";
+      throw error;
+    }
+  };
+  return { name: jobLabel(id), requires: { ...inNamespaceOf(id), granted: isOwnJob(id) }, perform };
+}
+
+function JobNodes({ id }: { id: JobId }) {
+  const dryRun = useCallback(
+    async (form: FormData) => {
+      const nodes = chosenNodes(form);
+      // For a caller with a limited view, this route refuses all names. They are then checked when the run starts.
+      const names = isRunner() || identity.value?.isolated ? (nodes?.names ?? []) : [];
+      const query = { node: names.length > 0 ? undefined : nodes?.names, node_label: labelPairs(nodes?.labels) };
+      const plan = await get<RunNodes>(jobApi(id, "/nodes", query));
+      return (
+        <PlannedNodes plan={{ ...plan, items: plan.items.filter(({ name }) => names.length === 0 || names.includes(name)) }} />
+      );
+    },
+    [id],
+  );
+  return (
+    <NodeChoice candidates={() => jobApi(id, "/nodes")}>
+      <Preview dryRun={dryRun} />
+    </NodeChoice>
+  );
+}
+
+/** Starts each job once, however often the request is repeated. For a single job, it asks for parameters and nodes. */
+export function start(jobs: Job[]): Action {
+  const ids = jobs.map(jobId);
+  const single = ids.length === 1 ? ids[0] : undefined;
+  const params = single ? (jobs[0]?.spec?.params ?? []) : [];
+  const zone = zoneFor(single);
+  return {
+    verb: t("Run now"),
+    icon: "play",
+    body: (
+      <>
+        <ParamFields params={params} />
+        {single && <JobNodes id={single} />}
+        <TimeField name="at" label={t("Start at")} zone={zone} hint={t("Leave empty to start now.")} />
+        {ids.some((id) => !denial(inNamespaceOf(id))) && (
+          <Field
+            name="time"
+            label={t("Time (run.time)")}
+            placeholder="2026-03-01 02:30"
+            hint={t(
+              "The date or time whose data the run processes, in the job's time zone. The default is the start of the run.",
+            )}
+          />
+        )}
+      </>
+    ),
+    targets: ids.map((id) => targetOf(id, params, zone, !!single)),
+  };
+}
