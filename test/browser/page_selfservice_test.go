@@ -24,6 +24,10 @@ job "restart" {
     one_of      = ["graceful", "forced"]
     default     = "graceful"
   }
+  trigger "call" {
+    params = ["password"]
+    secret = secret("hook")
+  }
   task "confirm" {
     driver          = "approval"
     timeout         = "1h"
@@ -69,6 +73,9 @@ func TestSelfService(t *testing.T) {
 	s.awaitSessions()
 	s.base = strings.Replace(s.base, "http:", "https:", 1)
 	s.browser.Allow(s.base)
+	if r := s.StartCLIWith(s.node, nil, "a key that signs the calls", "secret", "put", "hook", "--namespace", "web").Wait(); r.Code != 0 {
+		t.Fatalf("rota secret put: %s", r.Stderr)
+	}
 	s.apply(selfServiceJobs)
 	sam := s.token("sam", "--role", "runner", "--job", "web/restart", "--group", "support")
 	kim := s.token("kim", "--role", "runner", "--job", "web/restart", "--group", "support")
@@ -97,9 +104,11 @@ func TestSelfService(t *testing.T) {
 
 	// A second runner finds the request and approves it.
 	s.signInAgain(tab, kim, "/ui/")
-	tab.WaitText("main tbody", "sam")
+	tab.WaitText(".approval", "sam")
 	keepPicturesOf("runner-home")
-	tab.ClickText("main tbody a", "restart")
+	tab.ClickText(".approval a", "web/restart")
+	tab.WaitText("h1", "Run")
+	expectButtons(tab)
 	tab.ClickText(".wait button", "Approve")
 	for _, text := range []string{"sam", "mode=forced", "password=(redacted)", "web1, web3", "group:support"} {
 		tab.WaitText("dialog .facts", text)
@@ -157,6 +166,10 @@ func startRestart(tab *Tab) string {
 	tab.WaitText(".node-choices", "web3")
 	tab.Click(submitButton)
 	tab.WaitText("dialog .notice.bad", "Choose at least one node")
+	tab.WaitFor("the error is not scrolled out of sight", `[document.querySelector("dialog .notice.bad")].every((notice) => {
+		const { x, y } = notice.getBoundingClientRect()
+		return notice.contains(document.elementFromPoint(x + 10, y + 10))
+	})`)
 	tab.Click("dialog [name=node][value=web1]")
 	fillIn(tab, "dialog [name=node-filter]", "3")
 	tab.WaitFor("the filter keeps the chosen node", `document.querySelector(".node-choices").textContent === "web1web3"`)
@@ -180,7 +193,9 @@ func (s *site) editSelfServiceJob(tab *Tab) {
 	keepPicture(tab, "approvers-form")
 	saveForm(tab)
 	job, err := s.node.Get(s.t.Context(), "/v1/jobs/restart?namespace=web")
-	for _, want := range []string{`"sensitive":true`, `"exclude_starter":true`, `"shared_with":["qa"]`, `"approvers":["group:support","ada"]`} {
+	for _, want := range []string{
+		`"sensitive":true`, `"exclude_starter":true`, `"shared_with":["qa"]`, `"approvers":["group:support","ada"]`, `"secret":"${secrets.hook}"`,
+	} {
 		if !strings.Contains(strings.Join(strings.Fields(string(job)), ""), want) {
 			s.t.Errorf("the job lacks %s: %s (%v)", want, job, err)
 		}
@@ -211,6 +226,7 @@ func (s *site) runCommand(tab *Tab) {
 	keepPictures(tab, "command")
 	tab.Click(submitButton)
 	tab.WaitText(".facts", "The run can be read, but not retried.")
+	tab.WaitText("h1", "Run of a command")
 	tab.WaitText(".facts", command)
 	tab.WaitText(".log", "<i>web2</i>")
 	expectButtons(tab)

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { asApiError } from "../api/client";
 import { denial, type Right } from "../api/identity";
 import { Dialog } from "../components/Dialog";
@@ -192,10 +192,16 @@ function Form({ action }: { action: Request }) {
       );
     }
   };
+  const element = useRef<HTMLFormElement>(null);
+  // In a long form, a failure would appear below the visible part.
+  useLayoutEffect(() => {
+    if (failures.size > 0) element.current?.querySelector(":scope > .notice.bad")?.scrollIntoView({ block: "center" });
+  }, [failures]);
   const off = left !== undefined || writesBlocked.value !== "";
   return (
     <Dialog title={action.verb} onClose={close}>
       <form
+        ref={element}
         onSubmit={(event) => {
           event.preventDefault();
           if (!off) void submit(new FormData(event.currentTarget));

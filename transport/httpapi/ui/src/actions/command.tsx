@@ -36,7 +36,8 @@ export const runCommand = (names: string[]): Action => ({
   verb: t("Run a command"),
   icon: "play",
   body: (
-    <>
+    // Enter in a field would start the command before its nodes have been shown.
+    <div class="stack" onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}>
       <Field
         name="command"
         class="mono"
@@ -45,19 +46,17 @@ export const runCommand = (names: string[]): Action => ({
         required
         autofocus
         spellcheck={false}
-        // Enter would start the command before its nodes have been shown.
-        onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
       />
       <NodeChoice candidates={(q) => url("/v1/nodes", { q, per_page: maxListed + 1 })} initial={names} />
       <Preview dryRun={dryRun} />
       <div class="field-grid">
         <Field name="namespace" label={t("Namespace")} defaultValue={homeNamespace()} required />
         <Field name="user" label={t("Run as user")} />
-        <Field name="timeout" label={t("Timeout on each node")} placeholder="5m" />
+        <Field name="timeout" label={t("Timeout per node")} placeholder="5m" />
         <Field name="parallel" type="number" min={1} label={t("Nodes at a time")} placeholder={t("All")} />
         <Field name="failures" type="number" min={0} label={t("Failures to tolerate")} placeholder={t("All")} />
       </div>
-    </>
+    </div>
   ),
   targets: [
     {

@@ -45,12 +45,19 @@ export function showing(tries: Try[]): string {
 /** Whether the caller can open the job of a run. The job of a command is removed when its run ends. */
 export const hasJobPage = (run: Run): boolean => !run.command && !isRunner(run.namespace);
 
+/** The task or shard that has called a run. */
+interface Caller {
+  name: string;
+  /** Its values, which include the parameters of the called run. */
+  values: ComponentChildren;
+}
+
 interface PaneProps {
   run: Run;
   one: Try;
   others: Try[];
-  /** The name of the task or shard that has called this run, if the pane is on the page of the calling run. */
-  caller?: string;
+  /** Set if the pane is on the page of the calling run. */
+  caller?: Caller;
 }
 
 /** Shows the most relevant log of a called run in place of the task that has called it, once that run has a log. */
@@ -61,7 +68,7 @@ function CalledPane({
   children,
 }: {
   id: string;
-  caller: string;
+  caller: Caller;
   others: Try[];
   children: ComponentChildren;
 }) {
@@ -77,7 +84,7 @@ function CalledPane({
 
 function Pane({ run, one, others, caller }: PaneProps) {
   const { task, shard, attempt, state } = one;
-  const name = caller ? `${caller} › ${one.name}` : one.name;
+  const name = caller ? `${caller.name} › ${one.name}` : one.name;
   const title = (
     <>
       <AttemptName name={name} number={attempt?.number} />
@@ -92,7 +99,7 @@ function Pane({ run, one, others, caller }: PaneProps) {
   );
   const called = calledRunOf(one);
   // The values change only together with these, so they need no polling.
-  const values = <Values key={`${task.state} ${called ?? ""}`} run={run} one={one} />;
+  const values = caller?.values ?? <Values key={`${task.state} ${called ?? ""}`} run={run} one={one} />;
   if (!shard || !attempt || !hasLog(one)) {
     const card = (
       <Card title={title} actions={close}>
@@ -113,7 +120,7 @@ function Pane({ run, one, others, caller }: PaneProps) {
       </Card>
     );
     return called ? (
-      <CalledPane key={called} id={called} caller={name} others={others}>
+      <CalledPane key={called} id={called} caller={{ name, values }} others={others}>
         {card}
       </CalledPane>
     ) : (

@@ -182,12 +182,11 @@ export function Run({ id }: { id: string }) {
         run?.command ? t("Run of a command") : run ? t("Run of {job}", { job: jobLabel(jobId(run)) }) : t("Run {id}", { id })
       }
       heading={
-        run &&
-        !run.command && (
+        run && !run.command ? (
           <>
             <PastJobLink id={jobId(run)} /> <span class="muted">/</span> {t("Run")}
           </>
-        )
+        ) : undefined
       }
       fill
       zone={zoneFor(run && jobId(run))}

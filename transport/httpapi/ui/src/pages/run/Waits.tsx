@@ -23,7 +23,15 @@ function Request({ request }: { request: ApprovalRequest }) {
     <Facts
       rows={[
         [t("Requested by"), request.requested_by?.map(actorText).join(", ")],
-        [t("Parameters"), request.params && <code class="command-line">{labelPairs(request.params).join("\n")}</code>],
+        [
+          t("Parameters"),
+          request.params &&
+            labelPairs(request.params).map((pair) => (
+              <div key={pair}>
+                <code class="command-line">{pair}</code>
+              </div>
+            )),
+        ],
         [t("Chosen nodes"), request.nodes && selectionText(request.nodes)],
         [t("Approvers"), request.approvers?.join(", ")],
         [t("Second person"), request.exclude_starter && t("Whoever requested the run cannot approve it.")],
