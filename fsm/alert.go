@@ -220,7 +220,7 @@ func recoverJob(c *change, r *model.Run, at model.Time) {
 	}
 	resolveAlerts(c, key, "", func(a *model.Alert) bool {
 		switch {
-		case r.Side && a.Name != model.EventFailure: // for example, the run itself was slow
+		case r.IsPartial() && a.Name != model.EventFailure: // for example, the run itself was slow
 			return a.RunID == r.ID
 		case rec.left == nil:
 			return false

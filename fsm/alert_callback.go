@@ -111,7 +111,7 @@ func (v *View) valuesFor(n *model.Notify, run *model.Run) (*model.JobStart, erro
 		start = &model.JobStart{Inputs: in}
 	}
 	slices.Sort(secrets)
-	start.For, start.Secrets = run.WorkTime(), slices.Compact(secrets)
+	start.For, start.Secrets, start.Nodes = run.WorkTime(), slices.Compact(secrets), run.Selection.Chosen()
 	return start, nil
 }
 

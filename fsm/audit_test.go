@@ -93,7 +93,7 @@ func TestAuditWithinAScope(t *testing.T) {
 func TestAuditedCommandsNameTheirNamespace(t *testing.T) {
 	ofCluster := []string{
 		"delete_pool", "set_node_status", "drain_node", "confirm_dead", "put_settings", "pause_handover", "secure_cluster", "set_clock", "put_token", "delete_token", "end_sessions",
-		"release_times",
+		"release_times", "set_node_labels",
 	}
 	l := newLab(t)
 	l.put(spec("a", 0))

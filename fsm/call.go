@@ -130,8 +130,8 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	child := c.newRun(job, spec, origin, followRunID(job.Key(), run.CreateIndex, call, at), at)
 	giveParams(child, spec, params, d.Masked)
 	c.setStarter(child, JobAsStarter(run.Job))
-	c.addRequesters(child, c.requestersOf(run)...)
-	child.Side, child.Selection = run.Side, run.Selection
+	c.inheritRequesters(child, run.ID)
+	child.Side, child.Selection = run.Side || run.Selection != nil && spec.StartsByItself(), run.Selection
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Shard: s.Index, Depth: run.CallDepth() + 1}
 	if c.supports(model.FeatureShardBudget) {
 		child.Caller.Root = rootOf(run)

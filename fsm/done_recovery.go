@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -10,8 +10,11 @@ import (
 
 // This file decides what a successful run does to the failures and missed times of its job.
 
-// maxFailedTasks bounds the tasks that a trouble remembers.
-const maxFailedTasks = 16
+// These bound the tasks and the partial runs that a trouble remembers.
+const (
+	maxFailedTasks = 16
+	maxFailedParts = 32
+)
 
 // recovery is the effect of a successful run on one trouble.
 type recovery struct {
@@ -44,7 +47,7 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 		failedFor = min(failedFor, slices.MaxFunc(tasks, func(a, b model.FailedTask) int { return cmp.Compare(a.For, b.For) }).For)
 	}
 	if !closesFailure(t, r, failedFor) {
-		left.FailedInRow, left.FailingSince, left.RunID, left.SideParams = t.FailedInRow, t.FailingSince, t.RunID, t.SideParams
+		left.FailedInRow, left.FailingSince, left.RunID, left.Parts = t.FailedInRow, t.FailingSince, t.RunID, t.Parts
 		left.FailedFor, left.Tasks = failedFor, tasks
 	}
 	return recovery{left: left, doubt: doubt}
@@ -55,21 +58,45 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 // a long time, and the ledger keeps the failed time.
 func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	isLaterTime := r.FireTime() != 0 && !r.ByHand()
-	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.SideParams != nil)
+	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil)
 }
 
 // repeatsPartialRun reports whether the partial run r can end the failure in t. It can if only partial runs have failed and
-// the latest had the same parameters and nodes, or if r is for all nodes and the group contains only side runs.
+// r repeats the only one that is left, or if r is for all nodes and the group contains only side runs.
 func (v *View) repeatsPartialRun(t *model.Trouble, r *model.Run) bool {
-	return bytes.Equal(t.SideParams, digestOfPart(r)) || r.Selection == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
+	return len(t.Parts) == 1 && t.Parts[0].Digest == digestOfPart(r) || r.Selection == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
 }
 
 // digestOfPart identifies the parameters and the selected nodes of a partial run.
-func digestOfPart(r *model.Run) []byte {
-	if r.Selection == nil {
-		return model.ParamsDigest(r.Params)
+func digestOfPart(r *model.Run) string {
+	digest := sha256.Sum256(model.Marshal([]any{model.ParamsDigest(r.Params), r.Selection.Chosen()}))
+	return string(digest[:])
+}
+
+// withFailedPart returns the parts of a trouble with that of a run that has failed.
+func withFailedPart(parts []model.FailedPart, r *model.Run) []model.FailedPart {
+	part := model.FailedPart{Digest: digestOfPart(r), For: recencyAt(r, r.EndedAt)}
+	isSame := func(known model.FailedPart) bool { return known.Digest == part.Digest }
+	if len(parts) >= maxFailedParts && !slices.ContainsFunc(parts, isSame) {
+		part.Digest = ""
 	}
-	return model.ParamsDigest(map[string]string{"": string(model.Marshal([]any{r.Params, r.Selection.Chosen()}))})
+	if i := slices.IndexFunc(parts, isSame); i >= 0 {
+		part.For = max(part.For, parts[i].For)
+	}
+	return append(slices.DeleteFunc(slices.Clone(parts), isSame), part)
+}
+
+// forgetRepairedPart returns t without the part that a successful run has repeated, if other parts remain.
+func forgetRepairedPart(t *model.Trouble, r *model.Run) *model.Trouble {
+	if len(t.Parts) < 2 || r.State != model.RunSucceeded || r.Idle {
+		return t
+	}
+	left, digest := *t, digestOfPart(r)
+	left.Parts = slices.DeleteFunc(slices.Clone(t.Parts), func(part model.FailedPart) bool {
+		return part.Digest == digest && r.Recency() >= min(part.For, t.FailedFor)
+	})
+	left.FailedFor = min(t.FailedFor, slices.MaxFunc(left.Parts, func(a, b model.FailedPart) int { return cmp.Compare(a.For, b.For) }).For)
+	return &left
 }
 
 // unrepairedTasks returns the failed tasks of a trouble that an ended run of its group has not shown to work.
@@ -86,9 +113,12 @@ func (v *View) handlesFailure(r *model.Run, task string) bool {
 	return version != nil && version.Task(task).RunIf == model.RunIfAnyFailed
 }
 
-// forgetRepairedTasks returns t without the tasks that a run has shown to work, although it does not end the failure.
+// forgetRepairedTasks returns t without the tasks or the part that a run has shown to work, although it does not end the failure.
 func (v *View) forgetRepairedTasks(t *model.Trouble, r *model.Run) *model.Trouble {
-	if len(t.Tasks) == 0 || r.IsPartial() || !t.Group.Includes(r.Params) {
+	if r.IsPartial() {
+		return forgetRepairedPart(t, r)
+	}
+	if len(t.Tasks) == 0 || !t.Group.Includes(r.Params) {
 		return t
 	}
 	left := *t
@@ -103,9 +133,9 @@ func (v *View) noteFailedTasks(t *model.Trouble, r *model.Run) {
 	case !v.supports(model.FeatureDoneRule):
 		return
 	case !r.IsPartial():
-		t.SideParams = nil
-	case t.FailedInRow == 0 || t.SideParams != nil:
-		t.SideParams = digestOfPart(r)
+		t.Parts = nil
+	case t.FailedInRow == 0 || t.Parts != nil:
+		t.Parts = withFailedPart(t.Parts, r)
 	}
 	t.Tasks = slices.Clone(v.forgetRepairedTasks(t, r).Tasks)
 	for rt := range v.Tasks(r.ID) {

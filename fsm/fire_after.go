@@ -235,6 +235,12 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 	} else if len(spec.After) == 1 { // the run has left memory while this job was busy
 		c.setStarter(run, JobAsStarter(spec.After[0]))
 	}
+	c.inheritRequesters(run, upstream.RunID)
+	for _, name := range spec.After {
+		if f := c.Follow(job.Key(), name); f != nil {
+			c.inheritRequesters(run, cmp.Or(f.successOn(upstream.Day), &Success{RunID: f.RunID}).RunID)
+		}
+	}
 	if run.OverlapPolicy().Skips && c.supports(model.FeatureFollowerTimes) && (past || c.queuesFollowerRuns(job, spec)) {
 		run.Overlap = model.OverlapQueue
 	}

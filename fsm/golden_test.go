@@ -264,7 +264,7 @@ var youngerFields = map[reflect.Type][]string{
 		"SucceededFor", "SucceededBefore", "UncountedSince", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
 	},
 	reflect.TypeFor[model.Trigger](): {"Secret"},
-	reflect.TypeFor[model.Trouble](): {"Tasks", "SideParams"},
+	reflect.TypeFor[model.Trouble](): {"Tasks", "Parts"},
 
 	reflect.TypeFor[model.BackfillParams](): {"Side"},
 
@@ -313,7 +313,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[BackfillTime]():          {"Archived", "Jitter", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[model.Backfill]():        {"Resumes", "Uncounted", "NoWork", "Prior", "Upstream", "UnlessDone", "Again", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[QueueBackfills]():        {"Anew", "Failed", "Given", "Undone"},
-	reflect.TypeFor[model.JobStart]():        {"Secrets", "Inputs"},
+	reflect.TypeFor[model.JobStart]():        {"Secrets", "Inputs", "Nodes"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout", "TokenRate"},
 	reflect.TypeFor[model.Pause]():           {"Binding", "Until", "Reason"},

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -359,6 +360,9 @@ func (a *author) stranger(v *View) (model.Opcode, any) {
 		}
 		return model.OpCheckState, CheckState{}
 	case 1:
+		if a.strange/8%2 == 1 && v.Settings().Supports(model.FeatureNodeSelections) {
+			return a.useHosts(v)
+		}
 		return model.OpSecureCluster, SecureCluster{a.now, "author", []string{"", "key"}[a.strange/4%2]}
 	case 2:
 		return model.OpKeepPublicKey, KeepPublicKey{[]string{"pin", "other"}[a.strange/4%2], []byte("sealed"), v.Settings().Pin}
@@ -419,17 +423,19 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 	return model.OpPutToken, PutToken{a.now, t}
 }
 
+// useHosts runs an ad hoc command, or labels a node. That is refused for a server.
+func (a *author) useHosts(v *View) (model.Opcode, any) {
+	if a.strange/4%2 == 0 {
+		return model.OpRunCommand, adHocCommand(fmt.Sprint("c", a.strange), a.now, nil)
+	}
+	return model.OpSetNodeLabels, SetNodeLabels{ID: cmp.Or(v.NodeByName("worker"), v.Node("n4")).ID, Set: map[string]string{"rack": fmt.Sprint(a.strange)}}
+}
+
 // enrollWorker makes a join token, or registers a worker with it.
 func (a *author) enrollWorker(v *View, id string) (model.Opcode, any) {
 	token := newToken("farm", model.RoleWorker, "web")
 	if v.Token(token.ID) == nil && v.index%24 == 8 {
 		return model.OpPutToken, PutToken{a.now, token}
-	}
-	if worker := v.NodeByName("worker"); worker != nil && v.index%3 == 0 && v.Settings().Supports(model.FeatureNodeSelections) {
-		if v.index%2 == 0 {
-			return model.OpRunCommand, adHocCommand(id, a.now, nil)
-		}
-		return model.OpSetNodeLabels, SetNodeLabels{ID: worker.ID, Set: map[string]string{"rack": id}}
 	}
 	return model.OpRegisterWorker, RegisterWorker{At: a.now, ID: "worker-" + id, Token: token.ID, Worker: workerNamed("worker", 1+v.index%5)}
 }

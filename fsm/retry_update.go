@@ -100,6 +100,10 @@ func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 	if err != nil {
 		return r.MaskError(err)
 	}
+	if name := spec.UnmaskedSensitive(r); name != "" {
+		return fmt.Errorf(`%w: run %s cannot continue with version %d: param %q is now sensitive, but the run has stored its value in clear: `+
+			`once the run has ended, use "rota retry --latest %[2]s", and then erase this run`, model.ErrConflict, r.ID, version.Version, name)
+	}
 	if len(params) > 0 && v.supports(model.FeaturePipelines) {
 		// The run keeps the defaults of its old version, which that version's author has chosen.
 		_, gained := spec.GainedUser(v.Spec(r))

@@ -48,7 +48,7 @@ func applyRunCommand(c *change, cmd *RunCommand) (any, error) {
 		return nil, err
 	}
 	if _, err := applyStartRun(c, &cmd.Start); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("the command runs as a temporary job: %w", err)
 	}
 	job, run := *c.Job(key), *c.Run(cmd.Start.ID)
 	job.AdHoc, run.Command = true, cmd.Line

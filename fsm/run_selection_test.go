@@ -39,6 +39,13 @@ func TestASuccessOnOtherNodesEndsNoFailure(t *testing.T) {
 	l.byHand(StartRun{Selection: selecting("n1", "n2")}, nil)
 	l.wantFailing("a", false)
 
+	l.byHand(StartRun{Selection: selecting("n2")}, fails)
+	l.byHand(StartRun{Selection: selecting("n1")}, fails)
+	l.byHand(StartRun{Selection: selecting("n1")}, nil)
+	l.wantFailing("a", true)
+	l.byHand(StartRun{Selection: selecting("n2")}, nil)
+	l.wantFailing("a", false)
+
 	l.byHand(StartRun{}, fails)
 	l.byHand(StartRun{Selection: selecting("n1")}, nil)
 	l.wantFailing("a", true)
@@ -114,5 +121,45 @@ func TestABindingPauseRefusesAnAdHocCommand(t *testing.T) {
 	cmd := adHocCommand("c1", l.now, nil)
 	if err := l.apply(model.OpRunCommand, cmd).Err; err == nil || l.view().Job(cmd.Start.Job) != nil {
 		t.Errorf("the command was not refused as a whole: %v", err)
+	}
+}
+
+func TestRetriesInAnyOrderEndTheFailuresOnSeveralNodes(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("a", 0))
+	first, second := l.byHand(StartRun{Selection: selecting("n1")}, map[string]int{"main": 1}), l.byHand(StartRun{Selection: selecting("n2")}, map[string]int{"main": 1})
+	for _, run := range []*model.Run{second, first} {
+		l.wantFailing("a", true)
+		l.must(model.OpRetryRun, RetryRun{At: l.now, ID: run.ID, Number: 1})
+		l.play(run.ID, nil)
+	}
+	l.wantFailing("a", false)
+}
+
+func TestACallOnSelectedNodesIsASideRunOfAScheduledJob(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("b", 1))
+	l.put(spec("a", 0, model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "b"}}))
+	run := l.byHand(StartRun{Selection: selecting("n1")}, nil)
+	l.took(l.decideWait(run.ID, "main", WaitCall))
+	if child := l.runsOf("b")[0]; run.Side || !child.Side || !child.Selection.Equal(run.Selection.Chosen()) {
+		t.Errorf("the called run is %+v", child)
+	}
+}
+
+func TestAFollowerKnowsWhoHasStartedItsUpstreamRun(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	upstream, own, other := spec("a", 0), spec("b", 0), spec("b", 0)
+	upstream.SharedWith, own.After, other.After, other.Namespace = []string{"qa"}, []string{"a"}, []string{"default/a"}, "qa"
+	for _, job := range []model.JobSpec{upstream, own, other} {
+		l.put(job)
+	}
+	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}
+	l.byHand(StartRun{}, nil)
+	if inside, outside := First(l.view().Runs(own.Key())), First(l.view().Runs(other.Key())); !slices.Equal(inside.RequestedBy, []string{"ann"}) || outside.RequestedBy != nil {
+		t.Errorf("the followers were requested by %v and %v", inside.RequestedBy, outside.RequestedBy)
 	}
 }

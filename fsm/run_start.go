@@ -135,9 +135,7 @@ func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSp
 		run.Overlap = model.OverlapQueue // otherwise the first held run would keep out all others
 	}
 	c.setStarter(run, c.starterOf(cmd))
-	if repeated := c.Run(cmd.RetryOf); repeated != nil {
-		c.addRequesters(run, c.requestersOf(repeated)...)
-	}
+	c.inheritRequesters(run, cmp.Or(cmd.RetryOf, cmd.Upstream))
 	return run, nil
 }
 

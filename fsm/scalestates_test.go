@@ -168,7 +168,7 @@ func (s *scaledLab) pools() []model.PutPool {
 
 func scaleToken(i int) model.Token {
 	name := numberedName("t", i)
-	return model.Token{ID: name, Name: name, Role: model.Roles[0], Digest: model.TokenDigest(name)}
+	return model.Token{ID: name, Name: name, Role: model.RoleViewer, Digest: model.TokenDigest(name)}
 }
 
 // stage moves to a new cluster, and puts a backup of the old one into its log.

@@ -23,6 +23,17 @@ func (v *View) addRequesters(r *model.Run, names ...string) {
 	}
 }
 
+// inheritRequesters adds those of the run with the given ID to a new run that it has caused. Another namespace does not learn
+// their names.
+func (v *View) inheritRequesters(r *model.Run, id string) {
+	if id == "" || !v.supports(model.FeatureApprovers) {
+		return
+	}
+	if cause := v.Run(id); cause != nil && cause.Namespace == r.Namespace {
+		v.addRequesters(r, v.requestersOf(cause)...)
+	}
+}
+
 // requestersOf returns who has started or retried a run, or one of the runs that have called it. A called run has a copy
 // of its caller's list, but the caller may have been retried since.
 func (v *View) requestersOf(run *model.Run) []string {
@@ -74,7 +85,7 @@ func CheckDecider(v *View, run *model.Run, t *model.Task, who Decider, approve b
 		return refuse("has been retried by more people than the run can remember: start a new run")
 	}
 	if slices.Contains(requesters, who.Name) || slices.Contains(requesters, who.Name+model.Unverified) {
-		return refuse("needs the approval of another person, because %s has started or retried this run, or the run that called it", who.Name)
+		return refuse("needs the approval of another person, because %s has started or retried this run, or a run that led to it", who.Name)
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ func (r *Run) Requesters() []string {
 
 // ApprovalRequest describes what an approval is asked for, and who may give it.
 type ApprovalRequest struct {
-	// RequestedBy lists the people and tokens that have started or retried the run, or a run that called it. It is omitted
+	// RequestedBy lists the people and tokens that have started or retried the run, or a run that led to it. It is omitted
 	// if the job has started by itself.
 	RequestedBy []string `codec:"r,omitempty" json:"requested_by,omitempty"`
 	// Params holds the parameters of the run. Secrets are masked, and long values are shortened.

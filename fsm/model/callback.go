@@ -15,6 +15,8 @@ type JobStart struct {
 	Output string            `codec:"o,omitempty"`
 	// For is the run's WorkTime.
 	For Time `codec:"f,omitempty"`
+	// Nodes is set if the run was limited to some nodes.
+	Nodes *NodeSelection `codec:"no,omitempty"`
 	// Problem explains why the values are unavailable. If it is set, the job is not started.
 	Problem string `codec:"e,omitempty"`
 	// Secrets are the secrets that Params and Output may contain.

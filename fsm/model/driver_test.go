@@ -22,6 +22,9 @@ func TestAttributesOfOtherDriversAreRefused(t *testing.T) {
 		for _, driver := range Drivers() {
 			task, v := Task{Driver: driver}, validator{}
 			fillStrings(reflect.ValueOf(a.Field(&task)).Elem())
+			if flag, ok := a.Field(&task).(*bool); ok {
+				*flag = true
+			}
 			v.otherDrivers("task", &task)
 			if a.Value(&task) == nil || (len(v.errs) == 0) != a.AppliesTo(&task) {
 				t.Errorf("%s with the driver %s: value %v, errors %v", a.field, driver, a.Value(&task), v.errs)

@@ -425,7 +425,8 @@ type Task struct {
 	// Approvers lists who may decide about a task of the approval driver: the names of tokens, people as oidc:NAME, and groups
 	// as group:NAME. By default every operator of the namespace may.
 	Approvers []string `codec:"apv,omitempty" json:"approvers,omitempty"`
-	// ExcludeStarter refuses the approval of anyone who has started or retried the run, or a run that called it.
+	// ExcludeStarter refuses the approval of anyone who has started or retried the run, or a run of the same
+	// namespace that has led to it.
 	ExcludeStarter bool `codec:"xs,omitempty" json:"exclude_starter,omitempty"`
 	// Sensitive hides the output of the task, and masks it and the values derived from it in the tasks that read it.
 	Sensitive bool `codec:"sn,omitempty" json:"sensitive,omitempty"`

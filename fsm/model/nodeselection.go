@@ -29,11 +29,6 @@ const MaxStepsElsewhere = 100
 // StepName returns the name of a task in [RunSelection.Elsewhere].
 func StepName(job, task string) string { return job + "/" + task }
 
-// AppliesTo reports whether the selection limits the nodes of a task. s may be nil.
-func (s *RunSelection) AppliesTo(job, task string) bool {
-	return s != nil && (len(s.Elsewhere) == 0 || !slices.Contains(s.Elsewhere, StepName(job, task)))
-}
-
 // Chosen returns the names and labels that were requested, or nil if s is nil.
 func (s *RunSelection) Chosen() *NodeSelection {
 	if s == nil {
@@ -101,4 +96,9 @@ func (s *NodeSelection) Validate() error {
 		}
 	}
 	return nil
+}
+
+// CoversNodesOf reports whether the run is for all nodes, or for the same selection as another run.
+func (r *Run) CoversNodesOf(other *Run) bool {
+	return r.Selection == nil || r.Selection.Equal(other.Selection.Chosen())
 }

@@ -146,7 +146,7 @@ func (r *Run) ByHand() bool {
 // an old run, or a follower's run for an old time, does not do the work of a newer one, and a side run does not do the
 // regular work. A run that another job has called, that was given its time, or that is for other nodes, also has work of its own.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
-	if r.Selection != nil && !r.Selection.Equal(earlier.Selection.Chosen()) {
+	if !r.CoversNodesOf(earlier) {
 		return false
 	}
 	if (r.RetryOf != "" || r.FollowedAt != 0) && r.Recency() < earlier.Recency() || earlier.Caller != nil || r.Side && !earlier.Side {

@@ -233,7 +233,7 @@ type Run struct {
 	// job's own schedule or repeat trigger did, and for runs from before log format 10.
 	StartedBy string `codec:"sb,omitempty" json:"started_by,omitempty"`
 	// RequestedBy lists the other people and tokens that have asked for the run's work: those that have retried it, or have
-	// started or retried a run that it repeats or that called it.
+	// started or retried a run that it repeats, or a run of its namespace that has started it.
 	RequestedBy []string `codec:"rq,omitempty" json:"requested_by,omitempty"`
 	// Command is the command line of an ad hoc command.
 	Command string `codec:"cmd,omitempty" json:"command,omitempty"`

@@ -48,6 +48,16 @@ func (s *JobSpec) MaskSensitive(given map[string]string, masked *MaskedParams) *
 	return result
 }
 
+// UnmaskedSensitive returns the name of a sensitive parameter whose value a run of another version shows, or "".
+func (s *JobSpec) UnmaskedSensitive(r *Run) string {
+	for i := range s.Params {
+		if p := &s.Params[i]; p.Sensitive && r.Params[p.Name] != "" && r.Params[p.Name] != mask.Marker {
+			return p.Name
+		}
+	}
+	return ""
+}
+
 // CheckNoSensitive refuses the values of sensitive parameters, for a request that would store them unsealed.
 func (s *JobSpec) CheckNoSensitive(given map[string]string) error {
 	for i := range s.Params {

@@ -23,8 +23,8 @@ type Trouble struct {
 	UndoneFrom Time `codec:"uf,omitempty"`
 	// Tasks lists the first tasks that have failed or timed out, and have not succeeded since.
 	Tasks []FailedTask `codec:"t,omitempty"`
-	// SideParams is set if only side runs have failed. It is the [ParamsDigest] of the latest one.
-	SideParams []byte `codec:"sp,omitempty"`
+	// Parts is set if only partial runs have failed; see [Run.IsPartial]. The failure ends when each part has succeeded.
+	Parts []FailedPart `codec:"pa,omitempty"`
 }
 
 // FailedTask is a task that must succeed for a failure to recover.
@@ -166,4 +166,12 @@ func (u *Undone) Command(jobs string) string {
 		jobs += " "
 	}
 	return "rota heal " + jobs + "--undone --from " + u.From.Seconds()
+}
+
+// FailedPart identifies the parameters and the nodes of a partial run that has failed.
+type FailedPart struct {
+	// Digest is empty in the part that stands for all those beyond the limit. Only a regular run ends that one.
+	Digest string `codec:"d,omitempty"`
+	// For is the recency of the run.
+	For Time `codec:"f"`
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
 
 // errForGood marks a failure that no later try can mend.
@@ -42,11 +43,26 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		if err := giveSealedParams(v, cmd, to); err != nil {
 			return err
 		}
+		if err := giveNodes(v, cmd, to.Start.Nodes); err != nil {
+			return err
+		}
 		if _, _, err := n.cfg.Propose(ctx, model.OpStartRun, cmd); err != nil {
 			return err
 		}
 	}
 	return n.awaitAdmission(ctx, cmd)
+}
+
+// giveNodes keeps the run of a checked command on the nodes of the run that has notified it. nodes may be nil.
+func giveNodes(v *fsm.View, cmd *fsm.StartRun, nodes *model.NodeSelection) (err error) {
+	version := v.Version(cmd.Job, cmd.Version)
+	if nodes == nil || version == nil {
+		return nil
+	}
+	if cmd.Selection, err = placement.Inherit(v, version.Spec(), nodes); err != nil {
+		return fmt.Errorf("%w: the run was limited to %s, and %s", errForGood, nodes, model.ProblemOf(err))
+	}
+	return nil
 }
 
 // giveSealedParams gives a command the params of a notification, and seals those that contain secrets.

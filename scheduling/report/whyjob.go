@@ -79,7 +79,7 @@ func (e *explanation) deleted(job *model.Job) {
 		"it was deleted%s at %s", e.by(job.DeletedBy), job.DeletedAt.Seconds()))
 	if r := fsm.First(e.ActiveRuns(job.Key())); r != nil {
 		e.causeLine(e.text("The deletion is waiting for run %s", r.ID), e.heldUp(r))
-	} else if e.job.Version != nil {
+	} else if e.job.Version != nil && !job.AdHoc {
 		e.suggest("To restore the job: rota rollback %s", e.argument())
 	}
 }

@@ -225,6 +225,9 @@ func (p *simProcesses) Start(_ context.Context, r proc.StartRequest) error {
 	return err
 }
 
+// simOutput is what every simulated process prints.
+const simOutput = "up 12 days, load average: 0.10\n"
+
 func (p *simProcesses) end(id, outcome string) {
 	p.mu.Lock()
 	process, onEnd := p.known[id], p.onEnd
@@ -234,6 +237,7 @@ func (p *simProcesses) end(id, outcome string) {
 	}
 	process.timer.Stop()
 	result := proc.Result{ID: id, ExitResult: model.ExitResult{Outcome: outcome}, StartedMono: process.StartedMono, EndedMono: proc.Mono()}
+	result.Tail, result.OutputBytes = []byte(simOutput), int64(len(simOutput))
 	process.State, process.Result = proc.Ended, &result
 	p.mu.Unlock()
 	onEnd(result)

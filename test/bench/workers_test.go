@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -30,6 +31,7 @@ func TestSimulatedWorkers(t *testing.T) {
 		t.Logf("%d workers have enrolled, the latest within %s", n, time.Since(began).Round(time.Millisecond))
 		f.measureIdle()
 	}
+	f.measureCommand()
 	run := f.measurePerNode()
 	f.measureLoss("leader", c.Leader())
 	f.measureLoss("relay", c.Followers()[0])
@@ -84,6 +86,28 @@ func (f *fleet) measurePerNode() string {
 	run, took := f.runPerNode("long", time.Hour)
 	current.recordSpread(f.t, f.label("last start of a per_node task"), append(times, took))
 	return run
+}
+
+// measureCommand compares an ad hoc command, including its output, with a plain per_node run that prints nothing.
+func (f *fleet) measureCommand() {
+	task := simTask(0)
+	task.Shards = &model.Shards{PerNode: true}
+	put(f.t, f.cluster.Leader().Client(), []model.JobSpec{{Namespace: model.DefaultNamespace, Name: "plain", Tasks: []model.Task{task}}})
+	timed := func(lines int, args ...string) time.Duration {
+		began := time.Now()
+		r := f.cluster.StartCLI(f.cluster.Leader(), "", args...).WaitWithin(5 * time.Minute)
+		if got := strings.Count(r.Stdout, simOutput); r.Code != 0 || got != lines {
+			f.t.Fatalf("rota %s has printed %d of %d lines: %s", strings.Join(args, " "), got, lines, r.Stderr)
+		}
+		return time.Since(began)
+	}
+	var plain, command []time.Duration
+	for range size(5, 1) {
+		plain = append(plain, timed(0, "run", "plain", "--wait"))
+		command = append(command, timed(len(f.workers), "run", "--all-nodes", "--", task.Command, task.Args[0]))
+	}
+	current.recordSpread(f.t, f.label("a per_node run, until its end"), plain)
+	current.recordSpread(f.t, f.label("an ad hoc command, with its output"), command)
 }
 
 // runPerNode runs a task on every worker. It returns the ID of the run, and the time until the last start.

@@ -7,9 +7,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -177,5 +179,39 @@ func TestOneCommandOnManyHosts(t *testing.T) {
 	f.rota("", "", words("audit"), 0, "on nodes with role=web as the node's job_user: seq 100000")
 	if r := f.rota("", "", words("jobs -A"), 0); strings.Contains(r.Stdout, "command-") {
 		t.Errorf("a job is left:\n%s", r.Stdout)
+	}
+}
+
+func TestARollbackStaysOnTheChosenHosts(t *testing.T) {
+	t.Parallel()
+	f, words := newHostFarm(t, 2), strings.Fields
+	f.rota("", `
+job "deploy" {
+  task "main" {
+    command = "false"
+    shards { per_node = true }
+  }
+  notify "job" {
+    job = "rollback"
+    on  = ["failure"]
+  }
+}
+job "rollback" {
+  task "main" {
+    command = "true"
+    shards { per_node = true }
+  }
+}`, words("apply -"), 0)
+	f.rota("", "", words("run deploy --node web2 --wait"), 1)
+	var runs api.List[model.Run]
+	cluster.Eventually(t, settleWithin, "the rollback", func() (err error) {
+		runs, err = f.Client(0).Runs(t.Context(), api.RunFilter{Namespace: model.DefaultNamespace, Job: "rollback"}, api.Page{}, api.Read{})
+		if len(runs.Items) == 0 || !runs.Items[0].State.Ended() {
+			return fmt.Errorf("it has not ended (%w)", err)
+		}
+		return nil
+	})
+	if nodes := runs.Items[0].Nodes; !slices.Equal(nodes, []string{"web2"}) {
+		t.Errorf("the rollback ran on %v", nodes)
 	}
 }

@@ -3,11 +3,13 @@ package httpapi
 import (
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -109,7 +111,7 @@ func TestASensitiveParamIsNeverRepeated(t *testing.T) {
 }
 
 // runCommandAndLabel makes a successful request to the routes for ad hoc commands and for labels.
-func (w *world) runCommandAndLabel(succeed func(method, path string, body any)) {
+func (w *world) runCommandAndLabel(succeed func(method, path string, body any) *httptest.ResponseRecorder) {
 	w.token(model.Token{Name: "farm", Role: model.RoleWorker, Namespaces: []string{"*"}})
 	token, _ := model.ParseToken(tokenText("farm"))
 	worker := model.WorkerDescription{Name: "w1", Incarnation: 1, Host: "host", Capacity: 100, Format: model.Format}
@@ -118,4 +120,34 @@ func (w *world) runCommandAndLabel(succeed func(method, path string, body any)) 
 	command := api.RunCommand{Script: "uptime", Nodes: &model.NodeSelection{Labels: map[string]string{"role": "web"}}}
 	succeed("POST", "/v1/commands/plan", command)
 	succeed("POST", "/v1/commands", command)
+}
+
+func TestAnUpdateCannotMakeAStoredValueSensitive(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	job := spec("a")
+	job.Params = []model.Param{{Name: "password", Required: true}}
+	w.putJob(job, 0)
+	run := w.startAs("admin", "a", json.RawMessage(`{"params": {"password": "hunter22"}}`)).ID
+	job.Params[0].Sensitive = true
+	w.putJob(job, 0)
+	wantError(t, w.as("admin", "POST", "/v1/runs/"+run+"/update", nil), http.StatusConflict, api.CodeConflict, "is now sensitive")
+	w.arm(run, 1)
+	w.failed(run)
+	wantError(t, w.as("admin", "POST", "/v1/runs/"+run+"/retry", api.RetryRun{Update: true}), http.StatusConflict, api.CodeConflict, "is now sensitive")
+	if latest := answer[api.Run](t, w.as("admin", "POST", "/v1/runs/"+run+"/retry", api.RetryRun{Latest: true}), http.StatusOK); latest.Params["password"] != mask.Marker {
+		t.Errorf("the new run shows %v", latest.Params)
+	}
+}
+
+func TestAnIdempotencyKeyIsForOneTime(t *testing.T) {
+	w, _ := secured(t)
+	w.putJob(spec("a"), 0)
+	for _, at := range []string{"2026-01-01", "2026-01-01T09:00", "2h"} {
+		if first, again := w.startAs("admin", "a", api.StartRun{Time: at}, "Idempotency-Key", at), w.startAs("admin", "a", api.StartRun{Time: at}, "Idempotency-Key", at); first.ID != again.ID {
+			t.Errorf("%s: a repeat has started another run", at)
+		}
+		other := w.as("admin", "POST", "/v1/jobs/a/run", api.StartRun{Time: "2026-01-02"}, "Idempotency-Key", at)
+		wantError(t, other, http.StatusUnprocessableEntity, api.CodeInvalid, "another time")
+	}
 }

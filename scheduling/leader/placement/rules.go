@@ -174,7 +174,7 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 // unless it chooses the node of a workspace. It still goes to a selected node, because the run lists the node as its own.
 func (b *RuleBook) OfShard(v *fsm.View, run *model.Run, s *model.Shard) *Rules {
 	rules := b.lookUp(v, bookKey{ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}, s.Opener && !s.InWorkspace})
-	if rules == nil || run == nil || !run.Selection.AppliesTo(s.Job, s.Task) {
+	if rules == nil || !isLimited(v, run, s) {
 		return rules
 	}
 	return b.narrow(rules, run.Selection)

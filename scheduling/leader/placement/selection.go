@@ -17,6 +17,18 @@ type narrowedKey struct {
 	selection *model.RunSelection
 }
 
+// isLimited reports whether the selection of a run, which may be nil, applies to a shard. It always applies to a per_node task,
+// even if the task had another form before an update of the run.
+func isLimited(v *fsm.View, run *model.Run, s *model.Shard) bool {
+	if run == nil || run.Selection == nil {
+		return false
+	}
+	if !slices.Contains(run.Selection.Elsewhere, model.StepName(s.Job, s.Task)) {
+		return true
+	}
+	return v.Version(s.JobKey(), s.Version).Task(s.Task).Shards.ForEachNode()
+}
+
 // narrow returns rules that also require a selected node.
 func (b *RuleBook) narrow(rules *Rules, selection *model.RunSelection) *Rules {
 	b.mu.Lock()
@@ -71,9 +83,13 @@ type step struct {
 	rules *Rules
 }
 
-func (s *step) suits(n *model.Node) bool { return mayEverTake(n, s.rules, s.task.Load()) }
+func (s step) isPerNode() bool { return s.task.Shards.ForEachNode() }
 
-func (s *step) String() string { return fmt.Sprintf("task %s of job %s", s.task.Name, s.job) }
+func (s step) whyNot(n *model.Node) string { return whyNever(n, s.rules, s.task.Load()) }
+
+func (s step) suits(n *model.Node) bool { return mayEverTake(n, s.rules, s.task.Load()) }
+
+func (s step) String() string { return fmt.Sprintf("task %s of job %s", s.task.Name, s.job) }
 
 // stepsOf returns the steps of a job and of the current versions of all jobs that it calls. The steps that a per_node call
 // binds to its node are left out, because the call stands for them.
@@ -114,21 +130,46 @@ func stepsOf(v *fsm.View, root *model.JobSpec) (steps []step) {
 // Such a task runs elsewhere if no selected node can run it. Every other task must suit one of the selected nodes.
 func Select(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*model.RunSelection, []*model.Node, error) {
 	steps := stepsOf(v, spec)
-	hasPerNode := slices.ContainsFunc(steps, func(s step) bool { return s.task.Shards.ForEachNode() })
-	isSupport := func(s step) bool { return hasPerNode && !s.task.Shards.ForEachNode() }
-	work := distinctSteps(slices.DeleteFunc(slices.Clone(steps), isSupport))
-	selected := selectedNodes(v, selection)
-	usable := slices.DeleteFunc(slices.Clone(selected), func(n *model.Node) bool {
-		return !slices.ContainsFunc(work, func(s step) bool { return s.suits(n) })
-	})
+	work := distinctSteps(slices.DeleteFunc(slices.Clone(steps), supportIn(steps)))
+	selected := slices.DeleteFunc(selectedMembers(v, selection), OutOfService)
+	usable := slices.DeleteFunc(slices.Clone(selected), func(n *model.Node) bool { return !suitsAny(work, n) })
 	if selection.IsEmpty() {
 		return nil, usable, nil
 	}
-	if err := checkSelected(v, selection, work, selected, usable); err != nil {
+	if err := checkSelected(v, selection, work, usable); err != nil {
 		return nil, nil, fmt.Errorf("%w: %w", model.ErrInvalid, err)
 	}
-	result := &model.RunSelection{NodeSelection: *selection}
-	isFeasible := map[fitKey]bool{}
+	result, err := limitSteps(steps, selection, selected)
+	return result, usable, err
+}
+
+// Inherit returns the selection for a job that a run on selected nodes has notified, such as a rollback. It is nil if the job
+// has no per_node task for any of those nodes, because its work is then not about them. The error is an ErrInvalid.
+func Inherit(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*model.RunSelection, error) {
+	steps, selected := stepsOf(v, spec), selectedMembers(v, selection)
+	work := distinctSteps(slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !s.isPerNode() }))
+	switch {
+	case len(work) > 0 && len(selected) == 0:
+		return nil, fmt.Errorf("%w: the cluster no longer has any of these nodes", model.ErrInvalid)
+	case !slices.ContainsFunc(selected, func(n *model.Node) bool { return suitsAny(work, n) }):
+		return nil, nil
+	}
+	return limitSteps(steps, selection, selected)
+}
+
+// supportIn returns the test of whether one of the given steps only supports the per_node tasks among them.
+func supportIn(steps []step) func(step) bool {
+	hasPerNode := slices.ContainsFunc(steps, step.isPerNode)
+	return func(s step) bool { return hasPerNode && !s.isPerNode() }
+}
+
+func suitsAny(steps []step, n *model.Node) bool {
+	return slices.ContainsFunc(steps, func(s step) bool { return s.suits(n) })
+}
+
+// limitSteps returns the selection for a run of the given steps. selected must not be empty.
+func limitSteps(steps []step, selection *model.NodeSelection, selected []*model.Node) (*model.RunSelection, error) {
+	result, isSupport, isFeasible := &model.RunSelection{NodeSelection: *selection}, supportIn(steps), map[fitKey]bool{}
 	for _, s := range steps {
 		key := fitKey{s.rules, s.task.Load()}
 		if _, known := isFeasible[key]; !known {
@@ -137,13 +178,12 @@ func Select(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*
 		switch {
 		case isFeasible[key]:
 		case !isSupport(s) || len(result.Elsewhere) == model.MaxStepsElsewhere:
-			return nil, nil, fmt.Errorf("%w: none of the selected nodes can run %s (node %s: %s): also select a node that can",
-				model.ErrInvalid, &s, selected[0].Name, whyNever(selected[0], s.rules, s.task.Load()))
+			return nil, fmt.Errorf("%w: none of the selected nodes can run %s (node %s: %s)", model.ErrInvalid, s, selected[0].Name, s.whyNot(selected[0]))
 		default:
 			result.Elsewhere = append(result.Elsewhere, model.StepName(s.job, s.task.Name))
 		}
 	}
-	return result, usable, nil
+	return result, nil
 }
 
 // distinctSteps returns one of the steps that ask the same of their nodes.
@@ -157,11 +197,11 @@ func distinctSteps(steps []step) []step {
 	})
 }
 
-// selectedNodes returns the nodes of a selection that are in service, sorted by name.
-func selectedNodes(v *fsm.View, selection *model.NodeSelection) (nodes []*model.Node) {
+// selectedMembers returns the members of the cluster that belong to a selection, sorted by name.
+func selectedMembers(v *fsm.View, selection *model.NodeSelection) (nodes []*model.Node) {
 	isSelected := IsSelected(selection)
 	for n := range v.Nodes() {
-		if isSelected(n) && !OutOfService(n) {
+		if isSelected(n) && n.Status != model.NodeLeft {
 			nodes = append(nodes, n)
 		}
 	}
@@ -170,30 +210,31 @@ func selectedNodes(v *fsm.View, selection *model.NodeSelection) (nodes []*model.
 }
 
 // checkSelected refuses a selection if it names a node that would get no work, or if none of its nodes would get any.
-func checkSelected(v *fsm.View, selection *model.NodeSelection, work []step, selected, usable []*model.Node) error {
+func checkSelected(v *fsm.View, selection *model.NodeSelection, work []step, usable []*model.Node) error {
 	if len(work) == 0 {
 		return fmt.Errorf("the job has no task that runs on a node, so %s cannot be selected", selection)
 	}
-	whyNot := func(n *model.Node) string {
-		return fmt.Sprintf("node %s cannot run %s: %s", n.Name, &work[0], whyNever(n, work[0].rules, work[0].task.Load()))
+	whyNot := func(n *model.Node) error {
+		return fmt.Errorf("node %s cannot run %s: %s", n.Name, work[0], work[0].whyNot(n))
 	}
+	isSelected := IsSelected(selection)
 	for _, name := range selection.Names {
 		switch n := member(v, name); {
 		case n == nil:
 			return fmt.Errorf("the cluster has no node %q", name)
 		case OutOfService(n):
-			return fmt.Errorf("node %s is set to %s, so it takes no work: select other nodes", name, n.Status)
-		case !slices.Contains(selected, n):
+			return fmt.Errorf("node %s is set to %s, so it takes no work", name, n.Status)
+		case !isSelected(n):
 			return fmt.Errorf("node %s lacks one of the selected labels: select nodes either by name or by label", name)
-		case !slices.Contains(usable, n):
-			return fmt.Errorf("%s", whyNot(n))
+		case !suitsAny(work, n):
+			return whyNot(n)
 		}
 	}
-	switch {
-	case len(selected) == 0:
-		return fmt.Errorf("the cluster has no %s that are in service", selection)
-	case len(usable) == 0:
-		return fmt.Errorf("the job cannot use any of the %s (%s)", selection, whyNot(selected[0]))
+	if len(usable) > 0 {
+		return nil
 	}
-	return nil
+	if selected := slices.DeleteFunc(selectedMembers(v, selection), OutOfService); len(selected) > 0 {
+		return fmt.Errorf("the job cannot use any of the %s (%w)", selection, whyNot(selected[0]))
+	}
+	return fmt.Errorf("the cluster has no %s that are in service", selection)
 }

@@ -38,7 +38,7 @@ func webFarm(t *testing.T) *fsmtest.State {
 }
 
 func TestSelect(t *testing.T) {
-	v := webFarm(t).Store.Read()
+	v := webFarm(t).Store.Read().Within(model.Scope{"web"}) // such a view returns copies of nodes
 	for _, c := range []struct{ job, names, role, want string }{
 		{"each", "", "", "web1 web2"},
 		{"each", "web2", "", "web2"},
@@ -84,10 +84,30 @@ func TestASelectionNarrowsTheNodesOfATask(t *testing.T) {
 		run, first := &model.Run{}, &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: "main", Weight: 1}
 		if c.names != "" {
 			run.Selection = &model.RunSelection{NodeSelection: model.NodeSelection{Names: strings.Fields(c.names)}}
+			run.Selection.Elsewhere = []string{"each/main"} // the task was not per_node before an update
 		}
 		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, book.OfShard(v, run, first))
 		if !slices.Equal(cut.Nodes, strings.Fields(c.nodes)) || !slices.Equal(cut.LeftOut, strings.Fields(c.leftOut)) {
 			t.Errorf("%+v: the task has the nodes %v, and leaves out %v", c, cut.Nodes, cut.LeftOut)
+		}
+	}
+}
+
+func TestInherit(t *testing.T) {
+	v := webFarm(t).Store.Read()
+	for _, c := range []struct {
+		job, node      string
+		limited, fails bool
+	}{
+		{"each", "web1", true, false},
+		{"each", "web3", true, false}, // it is drained
+		{"each", "gone", false, true},
+		{"each", "lb", false, false},
+		{"one", "web1", false, false},
+	} {
+		got, err := Inherit(v, v.LatestVersion(model.JobKey{Namespace: "web", Name: c.job}).Spec(), &model.NodeSelection{Names: []string{c.node}})
+		if (got != nil) != c.limited || (err != nil) != c.fails {
+			t.Errorf("%+v: got %v, %v", c, got, err)
 		}
 	}
 }

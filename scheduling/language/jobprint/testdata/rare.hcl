@@ -4,6 +4,8 @@ namespace "ops" {
   defaults {
     timezone   = "Asia/Shanghai"
     stop_after = "45s"
+    timeout    = "6h"
+    env        = { LANG = "C.UTF-8", KEY = secret("key"), TEXT = "$${HOME}" }
     retry { attempts = 2 }
     history {
       age     = "90d"

@@ -30,6 +30,9 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 	if err != nil {
 		return err
 	}
+	if h.Job.AdHoc {
+		return fmt.Errorf("%w: job %s belongs to an ad hoc command, and cannot be restored: start the command again instead", model.ErrConflict, key)
+	}
 	current := h.Versions[len(h.Versions)-1]
 	target, err := h.RollbackTarget(body.Version)
 	if err != nil {

@@ -93,10 +93,15 @@ func (c *Caller) mustOperate(r *http.Request, namespace string) error {
 	return c.MayChange(namespace)
 }
 
-// owns reports whether the caller has started a run of one of its jobs, or the run that called it.
-func (c *Caller) owns(run *model.Run) bool {
-	return c.token != nil && slices.Contains(run.Requesters(), c.Actor.String()) &&
-		(c.runs(run.JobKey()) || run.Caller != nil && len(c.token.Jobs) > 0)
+// owns reports whether the caller has asked for a run of one of its jobs, or for a run that such a run has called.
+func (c *Caller) owns(v *fsm.View, run *model.Run) bool {
+	if !slices.Contains(run.Requesters(), c.String()) {
+		return false
+	}
+	for depth := run.CallDepth(); depth > 0 && !c.runs(run.JobKey()) && v.Run(run.UpstreamRunID) != nil; depth-- {
+		run = v.Run(run.UpstreamRunID)
+	}
+	return c.runs(run.JobKey())
 }
 
 // SeenRuns returns the test of whether the caller may read a run of its view, or nil if it may read all of them. A runner
@@ -107,7 +112,7 @@ func (c *Caller) SeenRuns(v *fsm.View) func(*model.Run) bool {
 	}
 	person, isNamed := c.person(), map[*model.JobVersion]bool{}
 	return func(run *model.Run) bool {
-		if c.owns(run) || slices.Contains(run.ApprovedBy, c.Actor.String()) {
+		if c.owns(v, run) || slices.Contains(run.ApprovedBy, c.String()) {
 			return true
 		}
 		version := v.Version(run.JobKey(), run.Version)
@@ -130,23 +135,23 @@ func (c *Caller) MaySeeRun(v *fsm.View, run *model.Run) error {
 }
 
 // RunRight refuses a caller that may not make some change to a run that it can read.
-type RunRight func(c *Caller, r *http.Request, run *model.Run) error
+type RunRight func(r *http.Request, v *fsm.View, run *model.Run) error
 
 // AsOperator is the right to make any change to a run.
-func AsOperator(c *Caller, r *http.Request, run *model.Run) error {
-	return c.mustOperate(r, run.Namespace)
+func AsOperator(r *http.Request, _ *fsm.View, run *model.Run) error {
+	return CallerOf(r).mustOperate(r, run.Namespace)
 }
 
 // AsOwner also lets a runner change its own runs.
-func AsOwner(c *Caller, r *http.Request, run *model.Run) error {
-	if c.owns(run) {
+func AsOwner(r *http.Request, v *fsm.View, run *model.Run) error {
+	if CallerOf(r).owns(v, run) {
 		return nil
 	}
-	return c.mustOperate(r, run.Namespace)
+	return AsOperator(r, v, run)
 }
 
 // AsReader leaves the check to the command; see [fsm.CheckDecider].
-func AsReader(*Caller, *http.Request, *model.Run) error { return nil }
+func AsReader(*http.Request, *fsm.View, *model.Run) error { return nil }
 
 func (c *Caller) person() model.Person {
 	if c.token == nil {

@@ -36,7 +36,7 @@ func (a *Guard) OfRun(right RunRight, h respond.Handler) respond.Handler {
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(c.MaySeeRun(v, v.Run(id)), right(c, r, v.Run(id))); err != nil {
+		if err := cmp.Or(c.MaySeeRun(v, v.Run(id)), right(r, v, v.Run(id))); err != nil {
 			return err
 		}
 		r.SetPathValue("id", id)

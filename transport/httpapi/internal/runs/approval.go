@@ -26,7 +26,7 @@ func (a *API) Decide(approve bool) respond.Handler {
 			cmd := &fsm.DecideApproval{At: a.Clock(), ID: run.ID, Task: taskOf(r), Attempt: body.Attempt, Approve: approve, Comment: body.Comment}
 			if who := a.Guard.Decider(r, run.Namespace); v.Settings().Supports(model.FeatureApprovers) {
 				cmd.By = &who
-			} else if err := auth.AsOperator(auth.CallerOf(r), r, run); err != nil { // no task names approvers yet
+			} else if err := auth.AsOperator(r, v, run); err != nil { // no task names approvers yet
 				return 0, nil, err
 			}
 			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {

@@ -59,7 +59,7 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 			v.Watch.Job(key) // so that its deletion ends a wait
 		}
 		state := a.Lookup.State(v.Now)
-		if err := lookup.CheckListed(state, chosen.Jobs); err != nil {
+		if err := lookup.CheckListed(state, chosen.Jobs); err != nil && !auth.CallerOf(r).IsRunner() { // it must not learn which jobs exist
 			return pipeline.Reply{}, err
 		}
 		chosen.Node, chosen.Only = v.Now.NodeName(chosen.Node), auth.CallerOf(r).SeenRuns(v.Now)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -34,4 +35,17 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 			cmd.NotBefore.Seconds(), cmd.At.Seconds())
 	}
 	return nil
+}
+
+// isForTimeOf reports whether the request would have given a run its run.time, if it had been made when that run was created. A
+// request without a time fits any run.
+func (req *runRequest) isForTimeOf(v *fsm.View, run *model.Run) bool {
+	if req.runTime == "" || v.Spec(run) == nil {
+		return true
+	}
+	then, cmd := runRequest{runTime: req.runTime}, fsm.StartRun{At: run.CreatedAt, Job: run.JobKey(), Version: run.Version}
+	if then.setTimes(v, &cmd) != nil {
+		return false
+	}
+	return cmd.Time == run.RunTime() || cmd.Time == run.FireTime() || cmd.Time < run.RunTime() && run.RunTime() < then.dayEnd
 }

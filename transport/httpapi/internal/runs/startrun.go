@@ -160,6 +160,9 @@ func checkSameRequest(v *fsm.View, run *model.Run, cmd *runRequest, params param
 	if !cmd.nodes.Equal(run.Selection.Chosen()) {
 		return reused("is for other nodes")
 	}
+	if !cmd.isForTimeOf(v, run) {
+		return reused("is for another time")
+	}
 	run, err := v.OpenRun(run)
 	if err != nil {
 		return err

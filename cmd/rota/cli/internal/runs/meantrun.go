@@ -108,7 +108,7 @@ func runsToDecide(client *api.Client, tasks []string) candidates {
 	}}
 }
 
-// runsToRetry selects the failed and cancelled runs, unless a later run with the same params has succeeded. With
+// runsToRetry selects the failed and cancelled runs, unless a later run with the same params has succeeded on its nodes. With
 // ofShards, it also selects the running ones.
 func runsToRetry(ofShards bool) candidates {
 	return candidates{
@@ -117,7 +117,7 @@ func runsToRetry(ofShards bool) candidates {
 			for i := range runs {
 				r := &runs[i]
 				replaces := func(later model.Run) bool {
-					return later.State == model.RunSucceeded && maps.Equal(later.Params, r.Params)
+					return later.State == model.RunSucceeded && maps.Equal(later.Params, r.Params) && later.CoversNodesOf(r)
 				}
 				hasStopped := r.State == model.RunFailed || r.State == model.RunCancelled
 				if hasStopped && !slices.ContainsFunc(runs[:i], replaces) || ofShards && r.State == model.RunRunning {
