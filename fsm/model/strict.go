@@ -124,6 +124,8 @@ func strictProblem(v reflect.Value) string {
 		return TimeProblem(value.Time())
 	case *Task:
 		return value.strictProblem()
+	case *Defaults:
+		return (&Task{Env: value.Env}).strictProblem()
 	case *ExecutorApp:
 		return SecretNameProblem(value.TokenSecret)
 	case interface{ Problem() string }:

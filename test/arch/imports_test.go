@@ -33,7 +33,7 @@ var allowed = map[string][]string{
 	"scheduling/executor":      {"fsm", "transport", "membership", "scheduling/language"},
 	"scheduling/leader":        {"fsm", "transport", "membership", "scheduling/clustertime", "scheduling/timetable", "scheduling/language"},
 	"scheduling/report":        {"fsm", "transport", "scheduling/timetable", "scheduling/language", "scheduling/archive", "scheduling/executor", "scheduling/leader"},
-	"scheduling/notifier":      {"fsm", "transport", "scheduling/timetable", "scheduling/notifier/send", "scheduling/report"},
+	"scheduling/notifier":      {"fsm", "transport", "scheduling/timetable", "scheduling/notifier/send", "scheduling/report", "scheduling/leader"},
 
 	"transport/httpapi": {"fsm", "transport", "scheduling/..."},
 

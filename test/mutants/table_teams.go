@@ -1,35 +1,35 @@
 package main
 
-// teamMutants break the separation of teams that share a cluster.
+// teamMutants break the limits on who starts or approves a run, and on where it runs.
 var teamMutants = []mutant{
 	{
-		name: "scope-shows-all-rows", promise: "P9", breaks: "an isolated token reads the rows of other namespaces",
-		edits: []edit{{"fsm/access_scope.go", "if !v.Scope().Has(namespace) {", `if namespace == "" {`}},
-		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
+		name: "selection-ignored", breaks: "a run on selected nodes is placed on all nodes.",
+		promise: "a run stays on the hosts that were chosen for it.",
+		edits:   []edit{{"scheduling/leader/placement/rules.go", `rules == nil || !isLimited(v, run, s)`, `rules == nil || isLimited(v, run, s) || true`}},
+		test:    "^TestASelectionNarrowsTheNodesOfATask$", in: "./scheduling/leader/placement",
 	},
 	{
-		name: "causes-name-other-teams", promise: "P9", breaks: "a cause names the job of another namespace to an isolated token",
-		edits: []edit{{"fsm/model/scope.go", "if s == nil || !strings", "if len(s) < 9 || !strings"}},
-		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
+		name: "other-host-recovers", breaks: "a success on one host ends the failure on another.",
+		promise: "a failure stays reported until its work is done (P15).",
+		edits:   []edit{{"fsm/done_recovery.go", `case r.IsPartial() && !v.repeatsPartialRun(t, r):`, `case r.Side && !v.repeatsPartialRun(t, r):`}},
+		test:    "^TestASuccessOnOtherNodesEndsNoFailure$", in: "./fsm",
 	},
 	{
-		name: "quota-not-enforced", promise: "P9", breaks: "two plans together exceed the weight quota of a namespace",
-		edits: []edit{{"fsm/shard.go", " && c.fitsQuota(s)", ""}},
-		test:  "TestWeightQuotaIsNeverExceeded", in: "./fsm",
+		name: "retrier-approves", breaks: "a person who has retried a run can approve it.",
+		promise: "an approval with exclude_starter needs a second person (P9).",
+		edits:   []edit{{"fsm/retry.go", `c.addRequesters(plan.run, c.actor.String())`, ``}},
+		test:    "^TestWhoeverAskedForARunCannotApproveIt$", in: "./transport/httpapi",
 	},
 	{
-		name: "binding-pause-ends", promise: "P9", breaks: "an operator ends a binding pause",
-		edits: []edit{{"transport/httpapi/internal/jobs/pausemany.go", "return caller.IsAdmin(), nil", "return true, nil"}},
-		test:  "TestOnlyAdminsBindAPause", in: "./transport/httpapi",
+		name: "runner-lists-all-runs", breaks: "a runner lists the runs of other people.",
+		promise: "no access without the right (P9).",
+		edits:   []edit{{"fsm/catalog/runs.go", `(q.Only == nil || q.Only(r)) &&`, ``}},
+		test:    "^TestARunnerReadsOnlyItsJobsAndRuns$", in: "./transport/httpapi",
 	},
 	{
-		name: "calls-push-out-changes", promise: "P9", breaks: "requests for runs push changes out of the audit",
-		edits: []edit{{"fsm/audit_scope.go", "return auditRuns", "return auditJobs"}},
-		test:  "TestAuditClassesHaveTheirOwnLimits", in: "./fsm",
-	},
-	{
-		name: "idle-connections-stay", promise: "P9", breaks: "idle connections without a credential lock admins out",
-		edits: []edit{{"transport/evict.go", "if !s.evicts ||", "if s.evicts ||"}},
-		test:  "TestIdleConnectionsMakeRoom", in: "./transport",
+		name: "sensitive-param-shown", breaks: "the value of a sensitive parameter is stored and shown in clear.",
+		promise: "no secret is in clear outside the job that uses it (P9).",
+		edits:   []edit{{"fsm/access_seal.go", `masked = spec.MaskSensitive(given, masked)`, ``}},
+		test:    "^TestASensitiveParamIsNeverRepeated$", in: "./transport/httpapi",
 	},
 }

@@ -2,13 +2,11 @@ package jobspec
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 const (
@@ -25,7 +23,7 @@ type fileDefaults struct {
 
 // CheckDefaults returns the first error in the defaults, or nil.
 func CheckDefaults(d *model.Defaults) error {
-	if errs := slices.Concat(d.Validate(), checkZone("timezone", d.Timezone), expr.CheckJob(d.Sample())); len(errs) > 0 {
+	if errs := append(d.Validate(), checkZone("timezone", d.Timezone)...); len(errs) > 0 {
 		return errs[0]
 	}
 	return nil

@@ -2,7 +2,7 @@
 
 import { useCallback } from "preact/hooks";
 import { ApiError, get, send } from "../api/client";
-import { denial, identity, isOwnJob, isRunner } from "../api/identity";
+import { denial, isOwnJob } from "../api/identity";
 import { useQuery } from "../api/query";
 import type { Job, Param, Run, RunNodes, Security } from "../api/schema";
 import { t } from "../i18n/i18n";
@@ -76,13 +76,8 @@ function JobNodes({ id }: { id: JobId }) {
   const dryRun = useCallback(
     async (form: FormData) => {
       const nodes = chosenNodes(form);
-      // For a caller with a limited view, this route refuses all names. They are then checked when the run starts.
-      const names = isRunner() || identity.value?.isolated ? (nodes?.names ?? []) : [];
-      const query = { node: names.length > 0 ? undefined : nodes?.names, node_label: labelPairs(nodes?.labels) };
-      const plan = await get<RunNodes>(jobApi(id, "/nodes", query));
-      return (
-        <PlannedNodes plan={{ ...plan, items: plan.items.filter(({ name }) => names.length === 0 || names.includes(name)) }} />
-      );
+      const query = { node: nodes?.names, node_label: labelPairs(nodes?.labels) };
+      return <PlannedNodes plan={await get<RunNodes>(jobApi(id, "/nodes", query))} />;
     },
     [id],
   );
