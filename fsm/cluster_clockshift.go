@@ -90,6 +90,10 @@ func shiftJobs(c *change, by model.Duration) {
 		changeTroubles(c, &stats, func(t *model.Trouble) {
 			shift(by, &t.FailingSince)
 			shift(back, &t.FailedFor, &t.MissedFor)
+			t.Parts = slices.Clone(t.Parts)
+			for i := range t.Parts {
+				shift(back, &t.Parts[i].For)
+			}
 			t.Tasks = slices.Clone(t.Tasks)
 			for i := range t.Tasks {
 				shift(back, &t.Tasks[i].For)

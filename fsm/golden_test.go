@@ -293,7 +293,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "OmitsDrained", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone", "ThrottledIn", "TookOffset", "IdleCalls"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
-	reflect.TypeFor[Cut]():                {"LeftOut", "OmitsDrained"},
+	reflect.TypeFor[Cut]():                {"LeftOut", "OmitsDrained", "Failure"},
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[model.Alert]():        {"For", "HeldBy", "Unannounced", "Unsent", "NotifiedAt"},
 	reflect.TypeFor[model.ReceiverSpec](): {"AllNamespaces", "RepeatInterval", "Language", "Timezone"},

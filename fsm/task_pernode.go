@@ -44,6 +44,9 @@ type Cut struct {
 	LeftOut []string `codec:"l,omitempty"`
 	// OmitsDrained is the value of [model.RunTask.OmitsDrained]. It may be set only with [model.FeatureTaskLastSuccess].
 	OmitsDrained bool `codec:"od,omitempty"`
+	// Failure, if set, fails the task before it has started anywhere. Nodes is then empty. It requires
+	// [model.FeatureNodeSelections].
+	Failure string `codec:"f,omitempty"`
 }
 
 func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
@@ -54,6 +57,10 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	old := c.Shard(cut.RunID, cut.Task, cut.Shard)
 	if old == nil || !old.Uncut && !MayCutAgain(&c.View, old) || old.State != model.ShardPending || old.Current.Number != cut.Attempt {
 		return model.ErrStale
+	}
+	if cut.Failure != "" && c.supports(model.FeatureNodeSelections) {
+		failUncut(c, old, c.clip(cut.Failure, model.MaxErrorText), at)
+		return nil
 	}
 	seen := map[string]bool{}
 	for _, id := range cut.Nodes {
@@ -73,12 +80,7 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 		rt.LeftOut = cut.LeftOut[:min(len(cut.LeftOut), model.MaxRunNodes)]
 	}
 	if why := cutTask(c, run, t, &rt); why != "" {
-		if run.Opened {
-			finishShard(c, old, model.ShardFailed, why, at)
-		} else {
-			decideOutcome(c, run, model.OutcomeRan, "", at)
-			failGate(c, run, old, why, at)
-		}
+		failUncut(c, old, why, at)
 		return nil
 	}
 	removeSurplus(c, &rt)
@@ -102,6 +104,17 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	}
 	c.putTask(&rt)
 	return nil
+}
+
+// failUncut fails the first shard of a task that cannot be cut.
+func failUncut(c *change, first *model.Shard, why string, at model.Time) {
+	run := c.Run(first.RunID)
+	if run.Opened {
+		finishShard(c, first, model.ShardFailed, why, at)
+		return
+	}
+	decideOutcome(c, run, model.OutcomeRan, "", at)
+	failGate(c, run, first, why, at)
 }
 
 // bindGate gives the gate of a per_node task the node that it has started on.

@@ -21,9 +21,17 @@ type RunSelection struct {
 	// Elsewhere lists the supporting steps of a per_node task that none of the selected nodes can run, as JOB/TASK. They
 	// are placed as in any other run.
 	Elsewhere []string `codec:"e,omitempty" json:"elsewhere,omitempty"`
+	// Unsuited holds, by StepName, the named nodes that did not suit a per_node task when the run was requested. They are for
+	// other tasks. Every other named node must run that task.
+	Unsuited map[string][]string `codec:"u,omitempty" json:"-"`
 }
 
-// MaxStepsElsewhere is the maximum length of [RunSelection.Elsewhere].
+// Requires reports whether a node was named for a per_node task, which then cannot succeed without it. s may be nil.
+func (s *RunSelection) Requires(job, task, node string) bool {
+	return s != nil && slices.Contains(s.Names, node) && !slices.Contains(s.Unsuited[StepName(job, task)], node)
+}
+
+// MaxStepsElsewhere is the maximum length of [RunSelection.Elsewhere], and of [RunSelection.Unsuited].
 const MaxStepsElsewhere = 100
 
 // StepName returns the name of a task in [RunSelection.Elsewhere].

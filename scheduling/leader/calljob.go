@@ -67,7 +67,7 @@ func (f *jobFollower) checkNode(s *model.Shard, child *model.Run) *fsm.WaitDecis
 	switch {
 	case why == "", child != nil && (!child.State.Ended() || child.State == model.RunSucceeded):
 		return nil
-	case excluded && s.Child == "":
+	case excluded && s.Child == "" && !f.view.Run(s.RunID).Selection.Requires(s.Job, s.Task, f.view.NodeName(s.NodeID)):
 		return decision(s, fsm.WaitSkip, "%s", why)
 	case !excluded && fsm.MayLeaveOut(f.view, s):
 		return decision(s, fsm.WaitLeaveOut, "%s", why)

@@ -215,3 +215,55 @@ job "rollback" {
 		t.Errorf("the rollback ran on %v", nodes)
 	}
 }
+
+func TestARunFailsWithoutANamedHost(t *testing.T) {
+	t.Parallel()
+	f, words := newHostFarm(t, 2), strings.Fields
+	f.rota("", `
+job "roll" {
+  task "confirm" {
+    driver  = "approval"
+    timeout = "1h"
+  }
+  task "hosts" {
+    depends_on = ["confirm"]
+    driver     = "job"
+    job        = "host"
+    shards {
+      per_node     = true
+      max_parallel = 1
+      max_failures = 0
+    }
+    constraint {
+      attribute = "label.role"
+      value     = "web"
+    }
+  }
+}
+job "host" {
+  task "confirm" {
+    driver  = "approval"
+    timeout = "1h"
+  }
+}`, words("apply -"), 0)
+	eventually := func(args, text string) {
+		t.Helper()
+		cluster.Eventually(t, settleWithin, args, func() error {
+			if r := f.CLI(f.Nodes[0], words(args)...); !strings.Contains(r.Stdout, text) {
+				return errOf(r)
+			}
+			return nil
+		})
+	}
+	f.rota("", "", words("run roll --node web1,web2"), 0)
+	f.rota("", "", words("node label web2 role=db"), 0)
+	eventually("approve roll", "Approved")
+	eventually("runs roll --state failed", "node web2 was selected for this run, but no longer meets")
+
+	f.rota("", "", words("node label web2 role=web"), 0)
+	f.rota("", "", words("retry roll"), 0)
+	eventually("runs host", "running")
+	f.rota("", "", words("node label web2 role=db"), 0) // while it is the turn of web1
+	eventually("approve host", "Approved")
+	eventually("runs roll --state failed", "node web2 no longer meets")
+}

@@ -21,5 +21,5 @@ type edit struct{ file, old, new string }
 func mutants() []mutant {
 	return slices.Concat(stateMutants, storeMutants, raftMutants, leaderMutants, startMutants, processMutants, apiMutants, answerMutants,
 		alertMutants, handlerMutants, importMutants, nodeMutants, scalingMutants, lostNodeMutants, operationsMutants, originMutants, followerMutants, madeUpMutants, teamMutants,
-		loadMutants, doneMutants, workerMutants, pipelineMutants, teamMutants, outageMutants, runtimeDefaultMutants, jobDefaultMutants, scriptMutants)
+		loadMutants, doneMutants, workerMutants, pipelineMutants, outageMutants, runtimeDefaultMutants, jobDefaultMutants, scriptMutants)
 }

@@ -46,11 +46,8 @@ var apiMutants = []mutant{
 	{
 		name: "access-namespace", breaks: "an operator may change the runs of every namespace.",
 		promise: "a caller can do only what its rights allow.",
-		edits: []edit{{"transport/httpapi/internal/auth/scope.go", `		if err := c.MayChange(v.Run(id).Namespace); err != nil {
-			return err
-		}
-`, ``}},
-		test: "^TestOperatorKeepsToItsNamespaces$", in: "./transport/httpapi",
+		edits:   []edit{{"transport/httpapi/internal/auth/scope.go", `, right(r, v, v.Run(id)))`, `)`}},
+		test:    "^TestOperatorKeepsToItsNamespaces$", in: "./transport/httpapi",
 	},
 	{
 		name: "access-param", breaks: "a caller who may run a job may have it run other commands.",

@@ -1,7 +1,37 @@
 package main
 
-// teamMutants break the limits on who starts or approves a run, and on where it runs.
+// teamMutants break the separation of teams that share a cluster, and the limits on who starts a run, and where.
 var teamMutants = []mutant{
+	{
+		name: "scope-shows-all-rows", promise: "P9", breaks: "an isolated token reads the rows of other namespaces",
+		edits: []edit{{"fsm/access_scope.go", "if !v.Scope().Has(namespace) {", `if namespace == "" {`}},
+		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
+	},
+	{
+		name: "causes-name-other-teams", promise: "P9", breaks: "a cause names the job of another namespace to an isolated token",
+		edits: []edit{{"fsm/model/scope.go", "if s == nil || !strings", "if len(s) < 9 || !strings"}},
+		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
+	},
+	{
+		name: "quota-not-enforced", promise: "P9", breaks: "two plans together exceed the weight quota of a namespace",
+		edits: []edit{{"fsm/shard.go", " && c.fitsQuota(s)", ""}},
+		test:  "TestWeightQuotaIsNeverExceeded", in: "./fsm",
+	},
+	{
+		name: "binding-pause-ends", promise: "P9", breaks: "an operator ends a binding pause",
+		edits: []edit{{"transport/httpapi/internal/jobs/pausemany.go", "return caller.IsAdmin(), nil", "return true, nil"}},
+		test:  "TestOnlyAdminsBindAPause", in: "./transport/httpapi",
+	},
+	{
+		name: "calls-push-out-changes", promise: "P9", breaks: "requests for runs push changes out of the audit",
+		edits: []edit{{"fsm/audit_scope.go", "return auditRuns", "return auditJobs"}},
+		test:  "TestAuditClassesHaveTheirOwnLimits", in: "./fsm",
+	},
+	{
+		name: "idle-connections-stay", promise: "P9", breaks: "idle connections without a credential lock admins out",
+		edits: []edit{{"transport/evict.go", "if !s.evicts ||", "if s.evicts ||"}},
+		test:  "TestIdleConnectionsMakeRoom", in: "./transport",
+	},
 	{
 		name: "selection-ignored", breaks: "a run on selected nodes is placed on all nodes.",
 		promise: "a run stays on the hosts that were chosen for it.",
@@ -31,5 +61,11 @@ var teamMutants = []mutant{
 		promise: "no secret is in clear outside the job that uses it (P9).",
 		edits:   []edit{{"fsm/access_seal.go", `masked = spec.MaskSensitive(given, masked)`, ``}},
 		test:    "^TestASensitiveParamIsNeverRepeated$", in: "./transport/httpapi",
+	},
+	{
+		name: "named-node-omitted", breaks: "a run succeeds without a node that was named for it.",
+		promise: "succeeded means that the work was done (P14).",
+		edits:   []edit{{"scheduling/leader/placement/pernode.go", `c.whyNamedIsLost(s, anyVersion); why != ""`, `c.whyNamedIsLost(s, anyVersion); why == "never"`}},
+		test:    "^TestARunFailsWithoutANamedHost$", in: "./test/e2e",
 	},
 }

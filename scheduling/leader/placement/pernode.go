@@ -22,11 +22,14 @@ const restartTime = 10 * time.Second
 // Nodes that have left never count, nor do unnamed ones that are out of service. A node that is only suspect holds up the
 // cut until it is back or left out, for at most leftOutAfter past the shard's time.
 func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
-	cut, working := fsm.Cut{AttemptRef: s.Ref(), LeftOut: missingNames(c.view, rules)}, 0
+	cut, working := fsm.Cut{AttemptRef: s.Ref()}, 0
 	rule, rank := c.shardsOf(s)
 	skips := rule == nil || rule.SkipsAbsent()
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	anyVersion, calls := rules.inAnyFormat(), c.callsJob(s)
+	if why := c.whyNamedIsLost(s, anyVersion); why != "" {
+		return fsm.Cut{AttemptRef: s.Ref(), Failure: why}
+	}
 	for n := range c.view.Nodes() {
 		if !getsShard(n, anyVersion, s.Weight) {
 			continue
@@ -71,7 +74,7 @@ func (c *Cluster) hasDrainedNode(rules *Rules, weight int) bool {
 // getsShard reports whether a node belongs to a per_node task, whether or not it is available. A node that a person has
 // named for the run belongs to it even if it has been taken out of service since, so that the run cannot succeed without it.
 func getsShard(n *model.Node, rules *Rules, weight int) bool {
-	isNamed := rules != nil && len(rules.named) > 0 && n.Status != model.NodeLeft
+	isNamed := rules != nil && rules.selection != nil && len(rules.selection.Names) > 0 && n.Status != model.NodeLeft
 	return (isNamed || !OutOfService(n)) && mayEverTake(n, rules, weight)
 }
 

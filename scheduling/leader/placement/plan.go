@@ -122,11 +122,11 @@ func (p *Plan) leaveOut(s *model.Shard, why string, due bool) {
 // next plan.
 func (p *Plan) cut(cut fsm.Cut) {
 	switch {
-	case len(cut.Nodes) == 0:
+	case len(cut.Nodes) == 0 && cut.Failure == "":
 		p.Waiting = true
 	case p.cutFor < MaxPlacements:
 		p.Cuts = append(p.Cuts, cut)
-		p.cutFor += len(cut.Nodes) + len(cut.LeftOut)
+		p.cutFor += max(len(cut.Nodes)+len(cut.LeftOut), 1)
 	}
 }
 

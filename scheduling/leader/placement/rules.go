@@ -31,8 +31,8 @@ type Rules struct {
 	// then the weight of the heaviest of them, if that exceeds the task's own.
 	workspace   bool
 	minCapacity int
-	// named lists the nodes that a person has selected by name.
-	named []string
+	// selection is set if the constraints include those of a run's selection.
+	selection *model.RunSelection
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }

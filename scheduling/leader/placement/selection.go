@@ -38,14 +38,14 @@ func (b *RuleBook) narrow(rules *Rules, selection *model.RunSelection) *Rules {
 		if len(b.narrowed) >= maxCompiled {
 			clear(b.narrowed)
 		}
-		b.narrowed[key] = b.share(rules.within(selection.Chosen()))
+		b.narrowed[key] = b.share(rules.within(selection))
 	}
 	return b.narrowed[key]
 }
 
-func (r *Rules) within(selection *model.NodeSelection) *Rules {
+func (r *Rules) within(selection *model.RunSelection) *Rules {
 	narrowed := *r
-	narrowed.plain, narrowed.named, narrowed.constraints = false, selection.Names, slices.Clip(r.constraints)
+	narrowed.plain, narrowed.selection, narrowed.constraints = false, selection, slices.Clip(r.constraints)
 	for _, c := range selection.Constraints() {
 		narrowed.constraints = append(narrowed.constraints, narrowed.compile(&c))
 	}
@@ -57,16 +57,26 @@ func (r *Rules) within(selection *model.NodeSelection) *Rules {
 
 // IsSelected returns a function that reports whether a node belongs to a selection, which may be nil.
 func IsSelected(selection *model.NodeSelection) func(*model.Node) bool {
-	rules := new(Rules).within(cmp.Or(selection, &model.NodeSelection{}))
+	rules := new(Rules).within(&model.RunSelection{NodeSelection: *cmp.Or(selection, &model.NodeSelection{})})
 	return func(n *model.Node) bool { return rules.unmet(&candidate{node: n}) == "" }
 }
 
-// missingNames returns the names of a selection that no member of the cluster has any more. rules may be nil.
-func missingNames(v *fsm.View, rules *Rules) []string {
-	if rules == nil {
-		return nil
+// whyNamedIsLost returns why a node that was named for the per_node task of a shard can no longer get its shard, or "". Other
+// nodes do all the work of a range or a list.
+func (c *Cluster) whyNamedIsLost(s *model.Shard, rules *Rules) string {
+	if rule, _ := c.shardsOf(s); rules == nil || rules.selection == nil || rule.Divides() {
+		return ""
 	}
-	return slices.DeleteFunc(slices.Clone(rules.named), func(name string) bool { return member(v, name) != nil })
+	for _, name := range rules.selection.Names {
+		switch n := member(c.view, name); {
+		case !rules.selection.Requires(s.Job, s.Task, name):
+		case n == nil:
+			return "node " + name + " was selected for this run, but has left the cluster"
+		case !mayEverTake(n, rules, s.Weight):
+			return "node " + name + " was selected for this run, but no longer meets the task's requirements (" + whyNever(n, rules, s.Weight) + ")"
+		}
+	}
+	return ""
 }
 
 func member(v *fsm.View, name string) *model.Node {
@@ -176,6 +186,10 @@ func limitSteps(steps []step, selection *model.NodeSelection, selected []*model.
 			isFeasible[key] = slices.ContainsFunc(selected, s.suits)
 		}
 		switch {
+		case isFeasible[key] && s.isPerNode():
+			if err := noteUnsuited(result, s, selected); err != nil {
+				return nil, err
+			}
 		case isFeasible[key]:
 		case !isSupport(s) || len(result.Elsewhere) == model.MaxStepsElsewhere:
 			return nil, fmt.Errorf("%w: none of the selected nodes can run %s (node %s: %s)", model.ErrInvalid, s, selected[0].Name, s.whyNot(selected[0]))
@@ -184,6 +198,26 @@ func limitSteps(steps []step, selection *model.NodeSelection, selected []*model.
 		}
 	}
 	return result, nil
+}
+
+// noteUnsuited records the named nodes that do not suit a per_node step.
+func noteUnsuited(result *model.RunSelection, s step, selected []*model.Node) error {
+	var names []string
+	for i := 0; len(result.Names) > 0 && i < len(selected); i++ {
+		if !s.suits(selected[i]) {
+			names = append(names, selected[i].Name)
+		}
+	}
+	switch {
+	case names == nil:
+		return nil
+	case len(result.Unsuited) == model.MaxStepsElsewhere:
+		return fmt.Errorf("%w: more than %d per_node tasks suit only some of the named nodes: select the nodes by a label", model.ErrInvalid, model.MaxStepsElsewhere)
+	case result.Unsuited == nil:
+		result.Unsuited = map[string][]string{}
+	}
+	result.Unsuited[model.StepName(s.job, s.task.Name)] = names
+	return nil
 }
 
 // distinctSteps returns one of the steps that ask the same of their nodes.

@@ -28,6 +28,7 @@ func webFarm(t *testing.T) *fsmtest.State {
 	perNode := &model.Shards{PerNode: true, AbsentNodes: model.AbsentFail}
 	s.Put(noon,
 		job("each", model.Task{Name: "main", Command: "x", Shards: perNode, Placing: withRole("web")}),
+		job("both", model.Task{Name: "main", Command: "x", Shards: perNode, Placing: withRole("web")}, model.Task{Name: "lb", Command: "x", Shards: perNode, Placing: withRole("lb")}),
 		job("one", model.Task{Name: "main", Command: "x"}),
 		job("two", model.Task{Name: "a", Command: "x", Placing: withRole("web")}, model.Task{Name: "b", Command: "x", Placing: withRole("lb")}),
 		job("host", model.Task{Name: "drain", Command: "x", Placing: model.Placing{Constraints: nameIs("lb")}}, model.Task{Name: "restart", Command: "x"}),
@@ -75,11 +76,11 @@ func TestSelect(t *testing.T) {
 
 func TestASelectionNarrowsTheNodesOfATask(t *testing.T) {
 	v, book := webFarm(t).Store.Read(), NewRuleBook()
-	for _, c := range []struct{ names, nodes, leftOut string }{
+	for _, c := range []struct{ names, nodes, failure string }{
 		{"", "web1 web2", ""},
-		{"web2 lb", "web2", ""},
+		{"web2 lb", "", "node lb was selected for this run, but no longer meets"},
 		{"web1 web3", "web1 web3", ""}, // web3 was drained after the request, and its shard will fail
-		{"web1 gone", "web1", "gone"},
+		{"web1 gone", "", "node gone was selected for this run, but has left"},
 	} {
 		run, first := &model.Run{}, &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: "main", Weight: 1}
 		if c.names != "" {
@@ -87,8 +88,8 @@ func TestASelectionNarrowsTheNodesOfATask(t *testing.T) {
 			run.Selection.Elsewhere = []string{"each/main"} // the task was not per_node before an update
 		}
 		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, book.OfShard(v, run, first))
-		if !slices.Equal(cut.Nodes, strings.Fields(c.nodes)) || !slices.Equal(cut.LeftOut, strings.Fields(c.leftOut)) {
-			t.Errorf("%+v: the task has the nodes %v, and leaves out %v", c, cut.Nodes, cut.LeftOut)
+		if !slices.Equal(cut.Nodes, strings.Fields(c.nodes)) || !strings.HasPrefix(cut.Failure, c.failure) {
+			t.Errorf("%+v: the task has the nodes %v, and the failure %q", c, cut.Nodes, cut.Failure)
 		}
 	}
 }
@@ -109,5 +110,15 @@ func TestInherit(t *testing.T) {
 		if (got != nil) != c.limited || (err != nil) != c.fails {
 			t.Errorf("%+v: got %v, %v", c, got, err)
 		}
+	}
+}
+
+func TestANamedNodeMayBeForAnotherTask(t *testing.T) {
+	v := webFarm(t).Store.Read()
+	selection, _, err := Select(v, v.LatestVersion(model.JobKey{Namespace: "web", Name: "both"}).Spec(), &model.NodeSelection{Names: []string{"lb", "web2"}})
+	first := &model.Shard{Namespace: "web", Job: "both", Version: 1, Task: "main", Weight: 1}
+	cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, &model.Run{Selection: selection}, first))
+	if err != nil || !slices.Equal(cut.Nodes, []string{"web2"}) {
+		t.Errorf("got %+v, %v", cut, err)
 	}
 }

@@ -147,6 +147,9 @@ func AsOwner(r *http.Request, v *fsm.View, run *model.Run) error {
 	if CallerOf(r).owns(v, run) {
 		return nil
 	}
+	if c := CallerOf(r); c.IsRunner() {
+		return respond.Forbidden("%s is a runner, and may cancel only its own runs, but run %s was started by %s", c.Subject(), run.ID, run.StarterName())
+	}
 	return AsOperator(r, v, run)
 }
 

@@ -39,6 +39,8 @@ type used struct {
 // a cluster by its address, or wants no context. The credential of one cluster is then shown to no other.
 func (a *App) ChosenContext(cmd *cobra.Command) (name string, none bool, err error) {
 	switch {
+	case a.ContextName == "" && cmd.Flags().Changed("context"): // probably an unset variable, which must not select the current cluster
+		return "", false, Usagef(cmd, "--context is empty: name a context, or omit the flag")
 	case a.ContextName != "" && a.Addr != "":
 		return "", false, Usagef(cmd, "--context and --addr both select a cluster: use only one of them")
 	case a.ContextName != "":
@@ -166,10 +168,11 @@ func (a *App) Context() (string, contexts.Context) { return a.used.name, a.used.
 
 // ClusterName names the cluster of a client for people: by its context, if one is in use, and by its address.
 func (a *App) ClusterName(client *api.Client) string {
+	addr := strings.ReplaceAll(client.Addr(), "http://", "") // the client switches to TLS if the cluster offers it
 	if a.used.name == "" {
-		return client.Addr()
+		return addr
 	}
-	return a.used.name + " (" + client.Addr() + ")"
+	return a.used.name + " (" + addr + ")"
 }
 
 // OnWorker reports whether the user named no cluster and this machine is a worker. It is valid after [App.UseContext].

@@ -73,7 +73,7 @@ func runCommand(a *app.App) *cobra.Command {
 			return cobra.ExactArgs(1)(cmd, args)
 		},
 		PreRunE: func(cmd *cobra.Command, args []string) error {
-			if err := checkRunArguments(cmd, args); err != nil {
+			if err := adHoc.checkRunArguments(cmd, args); err != nil {
 				return app.Usage(cmd, err)
 			}
 			return nil

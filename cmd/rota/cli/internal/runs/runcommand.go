@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -47,7 +48,7 @@ func (f *adHocFlags) add(cmd *cobra.Command) {
 func isAdHoc(cmd *cobra.Command) bool { return cmd.ArgsLenAtDash() >= 0 }
 
 // checkRunArguments refuses arguments and flags that belong to the other form of rota run.
-func checkRunArguments(cmd *cobra.Command, args []string) error {
+func (f *adHocFlags) checkRunArguments(cmd *cobra.Command, args []string) error {
 	given := func(names []string) int { return slices.IndexFunc(names, cmd.Flags().Changed) }
 	if !isAdHoc(cmd) {
 		if i := given(flagsOfCommands); i >= 0 {
@@ -61,9 +62,13 @@ func checkRunArguments(cmd *cobra.Command, args []string) error {
 		return errors.New("give either a job or a command after --; a job takes its values from --param")
 	case len(args) == 0 || strings.TrimSpace(args[0]) == "":
 		return errors.New("the command after -- is missing")
+	case !utf8.ValidString(strings.Join(args, " ")):
+		return errors.New("the command is not UTF-8: write other bytes as $'\\xe9' in a script")
+	case cmd.Flags().Changed("timeout") && f.request.Timeout <= 0:
+		return errors.New("--timeout must be a positive duration, such as 30s")
 	case i >= 0:
 		return fmt.Errorf("--%s is only for a job, not for a command", flagsOfJobs[i])
-	case hasSelection == (cmd.Flags().Lookup("all-nodes").Value.String() == "true"):
+	case hasSelection == f.request.AllNodes:
 		return errors.New("choose the nodes of the command, either with --node or --node-label, or with --all-nodes")
 	}
 	return nil
