@@ -31,7 +31,6 @@ func TestSimulatedWorkers(t *testing.T) {
 		t.Logf("%d workers have enrolled, the latest within %s", n, time.Since(began).Round(time.Millisecond))
 		f.measureIdle()
 	}
-	f.measureCommand()
 	run := f.measurePerNode()
 	f.measureLoss("leader", c.Leader())
 	f.measureLoss("relay", c.Followers()[0])
@@ -88,16 +87,22 @@ func (f *fleet) measurePerNode() string {
 	return run
 }
 
-// measureCommand compares an ad hoc command, including its output, with a plain per_node run that prints nothing.
-func (f *fleet) measureCommand() {
+// TestCommandOnSimulatedWorkers compares an ad hoc command, including its output, with a plain per_node run whose output is not
+// read.
+func TestCommandOnSimulatedWorkers(t *testing.T) {
+	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
+	f, token := newFleet(t, c), c.JoinToken("all", "--namespace", "*")
+	f.grow(size(2000, 20), func(int) string { return token })
+	f.awaitContact(f.workers, 0)
+	f.awaitSessions()
 	task := simTask(0)
 	task.Shards = &model.Shards{PerNode: true}
-	put(f.t, f.cluster.Leader().Client(), []model.JobSpec{{Namespace: model.DefaultNamespace, Name: "plain", Tasks: []model.Task{task}}})
+	put(t, c.Leader().Client(), []model.JobSpec{{Namespace: model.DefaultNamespace, Name: "plain", Tasks: []model.Task{task}}})
 	timed := func(lines int, args ...string) time.Duration {
 		began := time.Now()
-		r := f.cluster.StartCLI(f.cluster.Leader(), "", args...).WaitWithin(5 * time.Minute)
+		r := c.StartCLI(c.Leader(), "", args...).WaitWithin(5 * time.Minute)
 		if got := strings.Count(r.Stdout, simOutput); r.Code != 0 || got != lines {
-			f.t.Fatalf("rota %s has printed %d of %d lines: %s", strings.Join(args, " "), got, lines, r.Stderr)
+			t.Fatalf("rota %s has printed %d of %d lines: %s", strings.Join(args, " "), got, lines, r.Stderr)
 		}
 		return time.Since(began)
 	}
@@ -106,8 +111,8 @@ func (f *fleet) measureCommand() {
 		plain = append(plain, timed(0, "run", "plain", "--wait"))
 		command = append(command, timed(len(f.workers), "run", "--all-nodes", "--", task.Command, task.Args[0]))
 	}
-	current.recordSpread(f.t, f.label("a per_node run, until its end"), plain)
-	current.recordSpread(f.t, f.label("an ad hoc command, with its output"), command)
+	current.recordSpread(t, f.label("a per_node run, until its end"), plain)
+	current.recordSpread(t, f.label("an ad hoc command, with its output"), command)
 }
 
 // runPerNode runs a task on every worker. It returns the ID of the run, and the time until the last start.

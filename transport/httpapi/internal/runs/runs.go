@@ -190,15 +190,20 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	}
 	if !brief {
 		explainTasks(now, &row)
-		for i := range row.Tasks {
-			task := &row.Tasks[i]
-			task.Omitted = report.OmittedNodes(now, run, &task.RunTask)
-			for _, id := range task.Nodes[min(len(task.Items), len(task.Nodes)):] {
-				task.NotReached = append(task.NotReached, now.NodeName(id))
-			}
-		}
+		nameNodesWithoutShard(now, run, row.Tasks)
 	}
 	return row, newest
+}
+
+// nameNodesWithoutShard adds the nodes that the per_node tasks of a run have omitted or not reached.
+func nameNodesWithoutShard(v *fsm.View, run *model.Run, tasks []api.Task) {
+	for i := range tasks {
+		task := &tasks[i]
+		task.Omitted = report.OmittedNodes(v, run, &task.RunTask)
+		for _, id := range task.Nodes[min(len(task.Items), len(task.Nodes)):] {
+			task.NotReached = append(task.NotReached, v.NodeName(id))
+		}
+	}
 }
 
 // explainTasks adds the reasons of the tasks that are waiting.

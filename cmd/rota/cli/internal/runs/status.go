@@ -90,15 +90,9 @@ func (s *runStatus) write(w *app.Output) {
 	s.writeTails(w)
 }
 
-func (s *runStatus) writeHead(out *app.Output) {
+// stateText describes the state of the run, with its reason.
+func (s *runStatus) stateText() string {
 	r := &s.run.Run
-	line := func(name, text string) {
-		if text != "" {
-			fmt.Fprintf(out, "%-9s %s\n", name, text)
-		}
-	}
-	line("Run", r.ID)
-	line("Job", fmt.Sprintf("%s, version %d", r.JobKey(), r.Version))
 	state := render.Paint(r.ShownState(), render.StateStyle(r.ShownState()), s.screen.Color)
 	if r.Cancelling && !r.State.Ended() {
 		state += ", being stopped"
@@ -111,7 +105,19 @@ func (s *runStatus) writeHead(out *app.Output) {
 	if r.Side {
 		state += " (side run)"
 	}
-	line("State", state)
+	return state
+}
+
+func (s *runStatus) writeHead(out *app.Output) {
+	r := &s.run.Run
+	line := func(name, text string) {
+		if text != "" {
+			fmt.Fprintf(out, "%-9s %s\n", name, text)
+		}
+	}
+	line("Run", r.ID)
+	line("Job", fmt.Sprintf("%s, version %d", r.JobKey(), r.Version))
+	line("State", s.stateText())
 	line("Failed", render.Clean(failedShardsText(s.run)))
 	line("Waits", waitsFor(s.run, s.now.Location()))
 	if r.LateResult != nil {
