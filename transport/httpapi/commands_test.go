@@ -151,3 +151,31 @@ func TestAnIdempotencyKeyIsForOneTime(t *testing.T) {
 		wantError(t, other, http.StatusUnprocessableEntity, api.CodeInvalid, "another time")
 	}
 }
+
+func TestARetryDoesNotExcuseANamedNode(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	w.node(2)
+	job := spec("a", "main", "check")
+	for i := range job.Tasks {
+		job.Tasks[i].Shards = &model.Shards{PerNode: true}
+	}
+	w.putJob(job, 0)
+	run := w.startAs("admin", "a", api.StartRun{Nodes: nodesNamed("n1", "n2")}).ID
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
+	job.Tasks[0].Constraints = []model.Constraint{{Attribute: "name", Value: "n1"}}
+	w.putJob(job, 0)
+	wantError(t, w.as("admin", "POST", "/v1/runs/"+run+"/retry", api.RetryRun{Latest: true}), http.StatusConflict, api.CodeConflict, "node n2 was selected")
+}
+
+func TestACommandDoesNotWaitForANodeThatIsDown(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	w.node(3) // the fake cluster reports it as down
+	command := api.RunCommand{Args: []string{"id"}, AllNodes: true}
+	if plan := answer[api.RunNodes](t, w.as("admin", "POST", "/v1/commands/plan", command), http.StatusOK); plan.Items[1].Status != model.NodeDown {
+		t.Errorf("the plan is %+v", plan)
+	}
+	command.AllNodes, command.Nodes = false, nodesNamed("n3")
+	wantError(t, w.as("admin", "POST", "/v1/commands", command), http.StatusConflict, api.CodeConflict, "no selected node is ready")
+}

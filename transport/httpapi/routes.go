@@ -86,7 +86,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Delete a job and cancel its runs", "namespace wait", none(), jsonBody[api.Empty]()}},
 		{"GET", "/v1/jobs/{name}/fires", auth.Viewers, p.Read(a.history.ListJobFires),
 			about{"List the outcomes of a job's scheduled times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
-		{"GET", "/v1/jobs/{name}/nodes", auth.Runners, auth.OfSeenJob(p.Question(runs.GetJobNodes)),
+		{"GET", "/v1/jobs/{name}/nodes", auth.Runners, auth.OfSeenJob(p.Question(a.runs.GetJobNodes)),
 			about{"List the nodes that a run of a job would use. A selection that a run could not have is refused", "consistent namespace node:selection node_label",
 				none(), jsonBody[api.RunNodes]()}},
 		{"POST", "/v1/commands", auth.Appliers, p.Write(a.runs.RunCommand),

@@ -245,7 +245,7 @@ func TestGolden(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			got := execute(t.Context(), tt.stdin, strings.Fields(tt.args)...).String()
-			got = strings.ReplaceAll(got, srv.URL, "http://SERVER")
+			got = strings.ReplaceAll(got, strings.TrimPrefix(srv.URL, "http://"), "SERVER")
 			golden(t, tt.name, "$ rota "+tt.args+"\n"+got)
 		})
 	}

@@ -99,7 +99,7 @@ func refuse(status int, code, message string, diagnostics ...api.Diagnostic) htt
 // golden compares with testdata/NAME.golden.
 func golden(t *testing.T, name, got string) {
 	t.Helper()
-	got = strings.ReplaceAll(got, "luster: "+os.Getenv(app.AddrVariable), "luster: http://SERVER") // the port varies
+	got = strings.ReplaceAll(got, "luster: "+strings.TrimPrefix(os.Getenv(app.AddrVariable), "http://"), "luster: SERVER") // the port varies
 	path := filepath.Join("testdata", strings.ReplaceAll(name, " ", "_")+".golden")
 	if *update {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {

@@ -154,15 +154,14 @@ func Select(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*
 }
 
 // Inherit returns the selection for a job that a run on selected nodes has notified, such as a rollback. It is nil if the job
-// has no per_node task for any of those nodes, because its work is then not about them. The error is an ErrInvalid.
+// has no per_node task, because its work is then not about particular nodes. The error is an ErrInvalid.
 func Inherit(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*model.RunSelection, error) {
 	steps, selected := stepsOf(v, spec), selectedMembers(v, selection)
-	work := distinctSteps(slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !s.isPerNode() }))
 	switch {
-	case len(work) > 0 && len(selected) == 0:
-		return nil, fmt.Errorf("%w: the cluster no longer has any of these nodes", model.ErrInvalid)
-	case !slices.ContainsFunc(selected, func(n *model.Node) bool { return suitsAny(work, n) }):
+	case !slices.ContainsFunc(steps, step.isPerNode):
 		return nil, nil
+	case len(selected) == 0:
+		return nil, fmt.Errorf("%w: the cluster no longer has any of these nodes", model.ErrInvalid)
 	}
 	return limitSteps(steps, selection, selected)
 }

@@ -103,7 +103,7 @@ func TestInherit(t *testing.T) {
 		{"each", "web1", true, false},
 		{"each", "web3", true, false}, // it is drained
 		{"each", "gone", false, true},
-		{"each", "lb", false, false},
+		{"each", "lb", false, true}, // it may have lost its label, and the job must not run on all other nodes instead
 		{"one", "web1", false, false},
 	} {
 		got, err := Inherit(v, v.LatestVersion(model.JobKey{Namespace: "web", Name: c.job}).Spec(), &model.NodeSelection{Names: []string{c.node}})

@@ -20,10 +20,11 @@ func FindNode(v *fsm.View, name string) (*model.Node, error) {
 }
 
 // RunNodes describes the results of placement.Select.
-func RunNodes(selection *model.RunSelection, nodes []*model.Node) api.RunNodes {
-	list := api.RunNodes{Items: make([]api.RunNode, len(nodes))}
+func (l *Reader) RunNodes(selection *model.RunSelection, nodes []*model.Node) api.RunNodes {
+	list, states := api.RunNodes{Items: make([]api.RunNode, len(nodes))}, l.LocalNodeStates()
 	for i, n := range nodes {
-		list.Items[i] = api.RunNode{Name: n.Name, Status: n.Status, Labels: n.Labels}
+		status, _ := states.StatusOf(n)
+		list.Items[i] = api.RunNode{Name: n.Name, Status: status, Labels: n.Labels}
 	}
 	if selection != nil {
 		list.Elsewhere = selection.Elsewhere

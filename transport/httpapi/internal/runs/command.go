@@ -14,7 +14,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -45,11 +44,11 @@ func (a *API) PlanCommand(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return respond.JSONAt(w, http.StatusOK, index, lookup.RunNodes(nil, nodes))
+	return respond.JSONAt(w, http.StatusOK, index, nodes)
 }
 
 // prepareCommand checks a request and the caller's rights, and returns the log's command with the nodes that it would use.
-func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, []*model.Node, error) {
+func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, error) {
 	var body api.RunCommand
 	namespace, badNamespace := decode.NamespaceOf(r.URL.Query())
 	if err := cmp.Or(badNamespace, decode.Body(r, &body), checkCommand(r, &body)); err != nil {
@@ -72,19 +71,20 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, []*model.Node, e
 	if errs := spec.Validate(); len(errs) > 0 {
 		return nil, nil, fmt.Errorf("%w: %s", model.ErrInvalid, strings.TrimPrefix(errs[0].Error(), fmt.Sprintf("task %q ", commandTask)))
 	}
-	var nodes []*model.Node
-	if cmd.Start.Selection, nodes, err = placement.Select(v, spec, selection); err != nil {
+	var usable []*model.Node
+	if cmd.Start.Selection, usable, err = placement.Select(v, spec, selection); err != nil {
 		return nil, nil, err
 	}
 	// A command that waits for a node would run when nobody expects it any more.
-	if !slices.ContainsFunc(nodes, func(n *model.Node) bool { return n.Status == model.NodeReady }) {
+	nodes := a.Lookup.RunNodes(nil, usable)
+	if !slices.ContainsFunc(nodes.Items, func(n api.RunNode) bool { return n.Status == model.NodeReady }) {
 		return nil, nil, fmt.Errorf(`%w: no selected node is ready to run a command of namespace %s: see "rota nodes"`, model.ErrConflict, namespace)
 	}
 	if selection != nil { // the job is then harmless to other nodes, however it is started
 		spec.Constraints = selection.Constraints()
 	}
 	cmd.Spec = *spec.ForStorage()
-	return cmd, nodes, nil
+	return cmd, &nodes, nil
 }
 
 func checkCommand(r *http.Request, body *api.RunCommand) error {

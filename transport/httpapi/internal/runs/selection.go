@@ -2,7 +2,9 @@ package runs
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -10,20 +12,36 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// selectNodes limits a checked command to the nodes that the request has chosen.
+// selectNodes limits a checked command to the nodes that the request has chosen. A retry must not excuse a node from a task
+// that it was named for.
 func (req *runRequest) selectNodes(v *fsm.View, cmd *fsm.StartRun) (err error) {
-	if req.nodes != nil && cmd.Version != uncheckedVersion {
-		cmd.Selection, _, err = placement.Select(v, v.Version(cmd.Job, cmd.Version).Spec(), req.nodes)
+	if req.nodes == nil || cmd.Version == uncheckedVersion {
+		return nil
 	}
-	return err
+	if cmd.Selection, _, err = placement.Select(v, v.Version(cmd.Job, cmd.Version).Spec(), req.nodes); err != nil {
+		return err
+	}
+	repeated := v.Run(cmd.RetryOf)
+	if repeated == nil {
+		return nil
+	}
+	for _, step := range slices.Sorted(maps.Keys(cmd.Selection.Unsuited)) {
+		job, task, _ := strings.Cut(step, "/")
+		for _, node := range cmd.Selection.Unsuited[step] {
+			if repeated.Selection.Requires(job, task, node) {
+				return fmt.Errorf(`%w: node %s was selected for run %s, but cannot run task %s now: correct that, or choose the nodes again with "rota run %s --node NAME"`,
+					model.ErrConflict, node, repeated.ID, task, cmd.Job)
+			}
+		}
+	}
+	return nil
 }
 
 // GetJobNodes serves GET /v1/jobs/{name}/nodes.
-func GetJobNodes(r *http.Request, s *report.State) (any, error) {
+func (a *API) GetJobNodes(r *http.Request, s *report.State) (any, error) {
 	key, err := decode.JobKeyOf(r)
 	if err != nil {
 		return nil, err
@@ -47,5 +65,5 @@ func GetJobNodes(r *http.Request, s *report.State) (any, error) {
 		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 	}
 	checked, nodes, err := placement.Select(s.View, s.LatestVersion(key).Spec(), selection)
-	return lookup.RunNodes(checked, nodes), err
+	return a.Lookup.RunNodes(checked, nodes), err
 }
