@@ -59,8 +59,10 @@ type explanation struct {
 	zone, asker   *time.Location
 	details       []string
 	outputDetails []int // the indexes of the details that quote output
-	suggestion    string
-	depth         int
+	// placementDetails holds the indexes of the details that explain the choice of a node.
+	placementDetails []int
+	suggestion       string
+	depth            int
 	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
 	// shares it.
 	locale    translation.Locale
@@ -206,11 +208,15 @@ func (e *explanation) finish() api.Why {
 	if e.suggestion != "" {
 		kept = min(kept, maxLines-1)
 	}
-	for _, i := range e.outputDetails {
-		if line := len(e.answer.Lines) + i; line < kept {
-			e.answer.OutputLines = append(e.answer.OutputLines, line)
+	keptLines := func(details []int) (indexes []int) {
+		for _, i := range details {
+			if line := len(e.answer.Lines) + i; line < kept {
+				indexes = append(indexes, line)
+			}
 		}
+		return indexes
 	}
+	e.answer.OutputLines, e.answer.PlacementLines = keptLines(e.outputDetails), keptLines(e.placementDetails)
 	e.answer.Lines = lines[:kept]
 	if e.suggestion != "" {
 		e.answer.Lines = append(e.answer.Lines, e.suggestion)

@@ -394,6 +394,7 @@ func (e *explanation) place(s *model.Shard) {
 	a := s.LastAttempt()
 	switch node := e.NodeName(a.Node); {
 	case s.NodeID != a.Node || s.InWorkspace:
+		e.placementDetails = append(e.placementDetails, len(e.details))
 		e.detail("The node for %s is %s, %s.", e.shardName(s), node, a.Placed)
 	case s.Count > 1 && s.Label == node: // the shard of a per_node task is named after its node
 	default:

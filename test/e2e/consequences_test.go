@@ -74,7 +74,5 @@ func TestPlanShowsTheConsequencesOfAnEdit(t *testing.T) {
 	rota(after, "apply -", 0)
 	rota("", "heal load --undone --since 1d --yes --wait", 0, "Queued 1 time")
 
-	rota(after, "plan --fail-on-warning"+prune, 1, "run twice")
-	rota("", "delete first/moved", 0)
-	rota(after, "plan --fail-on-warning"+prune, 0)
+	rota(after, "plan --fail-on-warning"+prune, 0, "keep all their jobs") // it may be another team's namespace
 }

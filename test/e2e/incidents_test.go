@@ -64,7 +64,7 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.do(apply + "2099-01-01T00:00:00Z")
 	n.do("pause paused")
 	hog := runJob(t, n.node.Client(), "hog")
-	n.answers("on that node", "why "+hog, "The node for task main is n1, the only eligible node")
+	n.answers("on that node", "why -o wide "+hog, "The node for task main is n1, the only eligible node")
 	n.do("resume --all")
 	at := soon(7 * time.Second).String()
 	n.do(apply + at)

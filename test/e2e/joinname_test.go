@@ -49,7 +49,7 @@ func TestNodesFindEachOtherByName(t *testing.T) {
 	c.Nodes[0].Stop()
 	c.WaitReady()
 	got := cluster.StartProgram(t, []string{"ROTA_ADDR=_rota._tcp.cluster.test"}, "nodes").Wait()
-	if got.Code != 0 || strings.Count(got.Stdout, "alive") < 2 {
+	if got.Code != 0 || strings.Count(got.Stdout, "ready") < 2 {
 		t.Errorf("exit code %d\n%s%s", got.Code, got.Stdout, got.Stderr)
 	}
 }

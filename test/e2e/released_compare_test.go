@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -149,6 +150,10 @@ func (e *estate) aboutRun(id string) []question {
 	return list
 }
 
+// hostMarks matches what names the hosts in the output of the per_node task "nodes". Earlier versions print a title for each
+// shard, and this one prints a label before each line. The API's answers are compared for each shard.
+var hostMarks = regexp.MustCompile(`(?m)^==> nodes\b.*\n|^\w+ +\| `)
+
 // answers are what a node and a command line say to questions: decoded JSON, or text.
 type answers struct{ api, cli []any }
 
@@ -168,7 +173,7 @@ func (e *estate) ask(questions []question, n *cluster.Node, program string) (ans
 			if r.Code != 0 {
 				return a, fmt.Errorf("rota %s: exit code %d: %s", strings.Join(q.args, " "), r.Code, r.Stderr)
 			}
-			printed = decoded([]byte(r.Stdout))
+			printed = decoded([]byte(hostMarks.ReplaceAllString(r.Stdout, "")))
 		}
 		a.api, a.cli = append(a.api, said), append(a.cli, printed)
 	}

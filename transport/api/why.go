@@ -22,6 +22,8 @@ type Why struct {
 	Lines []string `json:"lines"`
 	// OutputLines lists the indexes of the lines that end with the output of a task, which may contain terminal colors.
 	OutputLines []int `json:"output_lines,omitempty"`
+	// PlacementLines lists the indexes of the lines that explain the choice of a node, with its scores.
+	PlacementLines []int `json:"placement_lines,omitempty"`
 	// Untranslated lists the lines that end with the English text of a cause although another language was requested. A
 	// client can describe these causes from their fields. It is omitted if the language is English.
 	Untranslated []LineCause `json:"untranslated,omitempty"`

@@ -3,6 +3,7 @@ package troubleshoot
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -17,7 +18,7 @@ func whyCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "why JOB|RUN",
 		Short: "Explain why a job did not run, is late, is waiting, or failed",
-		Long: `Explain why a job did not run, is late, is waiting, or failed, and how its node was chosen.
+		Long: `Explain why a job did not run, is late, is waiting, or failed. -o wide adds how its node was chosen.
 The explanation has at most ten lines: what happened, the causes, and what to do next.
 Without --at, it covers the job's latest scheduled time or run.
 
@@ -38,7 +39,13 @@ in UTC, and a time of day is in the zone in which times are shown.`,
 			if err != nil {
 				return err
 			}
-			return a.SayLines(cmd, why, why.Lines)
+			var lines []string
+			for i, line := range why.Lines {
+				if a.Wide() || !slices.Contains(why.PlacementLines, i) {
+					lines = append(lines, line)
+				}
+			}
+			return a.SayLines(cmd, why, lines)
 		}),
 	}
 	cmd.Flags().StringVar(&at, "at", "", "the `TIME` at which the job should have run")
