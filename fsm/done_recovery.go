@@ -61,8 +61,8 @@ func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil)
 }
 
-// repeatsPartialRun reports whether the partial run r can end the failure in t. It can if only partial runs have failed and
-// r repeats the only one that is left, or if r is for all nodes and the group contains only side runs.
+// repeatsPartialRun reports whether the partial run r can end the failure in t. This is the case if r repeats the
+// last partial run that is still failing, or if r runs on all nodes and the group has no regular runs.
 func (v *View) repeatsPartialRun(t *model.Trouble, r *model.Run) bool {
 	return len(t.Parts) == 1 && t.Parts[0].Digest == digestOfPart(r) || r.Selection == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
 }

@@ -21,7 +21,7 @@ func sign(key, body string) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// signable is like callable, but the job "deploy" has a secret, and the job "unset" names one that does not exist.
+// signable extends callable for signed calls: the secret of the job "deploy" exists, and the secret of the job "unset" does not.
 func signable(t *testing.T) *world {
 	w := callable(t)
 	w.api.cfg.OpenSecret = func(_ *fsm.View, namespace, name string) (string, error) {

@@ -17,7 +17,8 @@ func TestAJobStandsForItsOnlyCandidate(t *testing.T) {
 			refuse(400, api.CodeBadRequest, "not an ID")(w, r)
 		} else {
 			run := pipelineRun()
-			if run.ID = id; id == "busy" {
+			run.ID = id
+			if id == "busy" {
 				run.Tasks = nil
 			}
 			answer(200, run)(w, r)

@@ -94,7 +94,8 @@ func pack(items []Item) (packed []Item) {
 	for len(items) > 0 {
 		first, texts, size := items[0], []string{}, 0
 		for _, item := range items {
-			if size += len(item.Text); len(texts) > 0 && (first.IsJSON || item.IsJSON || size > packedBytes) {
+			size += len(item.Text)
+			if len(texts) > 0 && (first.IsJSON || item.IsJSON || size > packedBytes) {
 				break
 			}
 			texts = append(texts, item.Text)

@@ -81,8 +81,10 @@ func (f *adHocFlags) run(a *app.App, cmd *cobra.Command, client *api.Client, wor
 	if request.Nodes, err = o.nodes.selection(); err != nil {
 		return app.Usage(cmd, err)
 	}
-	if request.Args = words; len(words) == 1 {
-		request.Args, request.Script = nil, words[0]
+	if len(words) == 1 {
+		request.Script = words[0]
+	} else {
+		request.Args = words
 	}
 	if cmd.Flags().Changed("max-failures") {
 		request.MaxFailures = &f.maxFailures

@@ -33,11 +33,13 @@ func (n *nodeFlags) selection() (*model.NodeSelection, error) {
 		return nil, nil
 	}
 	selection := &model.NodeSelection{Labels: map[string]string{}}
-	for name := range strings.SplitSeq(strings.Join(n.names, ","), ",") {
-		if name = strings.TrimSpace(name); name != "" {
+	for _, list := range n.names {
+		for field := range strings.SplitSeq(list, ",") {
+			name := strings.TrimSpace(field)
+			if name == "" {
+				return nil, fmt.Errorf("--node has an empty name")
+			}
 			selection.Names = append(selection.Names, name)
-		} else if len(n.names) > 0 {
-			return nil, fmt.Errorf("--node has an empty name")
 		}
 	}
 	for _, pair := range n.labels {
