@@ -59,6 +59,8 @@ type state struct {
 	base uint64
 	// ring holds the most recent row changes, for clients that follow events. It is guarded by mu.
 	ring changeRing
+	// trackers receive every row change. The list is guarded by mu.
+	trackers []*Tracker
 	// db holds the rows, and cataloger maintains the search indexes over all jobs. Only Apply changes the two.
 	db        *memstore.DB
 	cataloger *catalog.Writer
@@ -183,7 +185,7 @@ func (st *state) commitStalled(index uint64, stall func()) []Record {
 	} else {
 		st.draft.commit(st.db, index, func(before, after any) {
 			st.cataloger.Update(before, after)
-			st.ring.record(index, before, after)
+			st.record(index, before, after)
 		})
 	}
 	st.db.Commit()
@@ -212,7 +214,7 @@ func (st *state) writePinned(index uint64, stall func()) {
 		st.cataloger.Update(before, after)
 		st.mu.Lock()
 		defer st.mu.Unlock()
-		st.ring.record(index, before, after)
+		st.record(index, before, after)
 	})
 }
 
@@ -353,8 +355,13 @@ func execute(c *change, command []byte) (any, error) {
 // and the index of the state that it used. The store is not changed. Try is safe for concurrent use.
 func (s *Store) Try(command []byte) (Result, uint64) {
 	v := s.Read()
-	value, err := execute(&change{View: View{rows: v.rows, index: v.index + 1, draft: newDraft(v.rows)}, graphs: new(graphs)}, command)
+	value, err := execute(v.trial(new(graphs)), command)
 	return Result{Value: value, Err: err}, v.index
+}
+
+// trial begins a transaction on top of v that is never committed.
+func (v *View) trial(g *graphs) *change {
+	return &change{View: View{rows: v.rows, index: v.index + 1, draft: newDraft(v.rows)}, graphs: g}
 }
 
 // fail records that the entry with the given index cannot be applied, which stops the store.

@@ -58,3 +58,18 @@ func BenchmarkChangeRing(b *testing.B) {
 		ring.announce()
 	}
 }
+
+func TestATrackerIsBounded(t *testing.T) {
+	s := NewStore(nil)
+	tracker := s.Track()
+	tracker.Next()
+	for range maxTrackedRows + 10 {
+		s.state.Load().record(0, nil, &model.Shard{})
+	}
+	if _, deltas, complete := tracker.Next(); complete || len(deltas) > 0 {
+		t.Errorf("complete is %t, with %d changes", complete, len(deltas))
+	}
+	if _, _, complete := tracker.Next(); !complete {
+		t.Error("the tracker has not resumed")
+	}
+}

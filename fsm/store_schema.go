@@ -401,7 +401,7 @@ func shardIndexes() []*storage.Index {
 		}),
 		storage.IndexOf(byAwaited, awaitedKey),
 		storage.IndexOf(byPending, func(s *model.Shard) []byte {
-			if s.State != model.ShardPending || s.Deferred || s.Wait != nil {
+			if !s.AwaitsPlacement() {
 				return nil
 			}
 			return rowkey.Timed(s.Line, rowkey.Shard(s.RunID, s.Task, s.Index))

@@ -279,3 +279,8 @@ func (s *Shard) Name() string {
 	}
 	return fmt.Sprintf("task %s, shard %d (%s)", s.Task, s.Index, s.Label)
 }
+
+// AwaitsPlacement reports whether a shard is in the queue of the work that the leader places on nodes.
+func (s *Shard) AwaitsPlacement() bool {
+	return s.State == ShardPending && !s.Deferred && s.Wait == nil
+}

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"bytes"
+	"iter"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
@@ -163,6 +164,19 @@ func (d *Draft) EntryWrites() int { return d.writes }
 
 // Written reports whether any command of the entry has written to the table.
 func (d *Draft) Written(table Table) bool { return len(d.tables[table].written) > 0 }
+
+// Changes yields the stored and the new content of each row that the entry has changed; nil stands for none.
+func (d *Draft) Changes() iter.Seq2[any, any] {
+	return func(yield func(before, after any) bool) {
+		for _, l := range d.layouts {
+			for _, r := range d.tables[l.Table].written {
+				if r.obj != r.stored && !yield(r.stored, r.obj) {
+					return
+				}
+			}
+		}
+	}
+}
 
 // Keep makes what the command at work has written part of the draft.
 func (d *Draft) Keep() {
