@@ -68,6 +68,11 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	dropExpired(f.refused, now)
 	var decisions []fsm.FireDecision
 	var plan *firePlan
+	defer func() {
+		if plan != nil {
+			plan.release()
+		}
+	}()
 	ahead := now.Add(model.Duration(f.Timing.Horizon))
 	wake := model.Time(0)
 	sooner := func(t model.Time) {
@@ -89,8 +94,7 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 		}
 		if plan == nil {
 			// Plan from a view that is not watched, so that changes to nodes and shards do not wake this loop.
-			unwatched := f.Store.Read()
-			plan = f.newPlan(unwatched, now, until)
+			plan = f.newPlan(now, until)
 		}
 		if cur.Next > now {
 			// f.decide may leave a skip of cur.Next undecided while cur.Next is in the future. Run another pass then.
@@ -158,6 +162,8 @@ func dropExpired(m map[scheduleKey]model.Time, now model.Time) {
 type firePlan struct {
 	view    *fsm.View
 	cluster *placement.Cluster
+	// release returns cluster to the planner, which cannot plan until then.
+	release func()
 	rules   *placement.RuleBook
 	now     model.Time
 	// until is the latest scheduled time that this pass decides.
@@ -172,11 +178,10 @@ type firePlan struct {
 
 // newPlan starts the plan of a pass. It first reserves node capacity for the shards that are already pending, so that
 // the new runs, which are not due for a few seconds, cannot take that capacity.
-func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
-	cluster := placement.NewCluster(unwatched, f.facts(), now)
-	f.planner().Plan(unwatched, unwatched, cluster)
+func (f *firer) newPlan(now, until model.Time) *firePlan {
+	view, cluster, release := f.planner.Remainder()
 	return &firePlan{
-		view: unwatched, cluster: cluster, rules: f.rules, now: now, until: until,
+		view: view, cluster: cluster, release: release, rules: f.rules, now: now, until: until,
 		decided: map[model.JobKey]bool{}, nodeOf: map[model.JobKey]string{}, hasRun: map[model.JobKey]bool{},
 	}
 }

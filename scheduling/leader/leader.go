@@ -31,9 +31,11 @@ type Proposer interface {
 type Config struct {
 	Store    *fsm.Store
 	Proposer Proposer
-	Clock    *clustertime.Clock
-	Leases   *Leases
-	Timing   Timing
+	// ProposeBefore is Propose with a second command, which follows the first in the same log entry. It may be nil.
+	ProposeBefore func(ctx context.Context, op model.Opcode, command any, nextOp model.Opcode, next any) (value any, index uint64, err error)
+	Clock         *clustertime.Clock
+	Leases        *Leases
+	Timing        Timing
 	// Self is this node's ID.
 	Self string
 	// StepDown hands the leadership on.
@@ -70,7 +72,12 @@ type Leader struct {
 	Config
 	schedules *schedules
 	rules     *placement.RuleBook
-	loads     *placement.NodeLoads
+	planner   *placement.Planner
+	// turn holds a value while a plan is being committed. Two plans in flight could give the same room to different shards.
+	turn chan struct{}
+	// term is done once Run has been asked to return. endTerm makes it so.
+	term    context.Context
+	endTerm context.CancelFunc
 	// fullDisks has the IDs of the nodes whose disk was full when they last reported.
 	fullDisks  sync.Map
 	healthLook atomic.Pointer[healthLook]
@@ -78,7 +85,10 @@ type Leader struct {
 
 // NewLeader returns the loops of a term that has not begun.
 func NewLeader(cfg Config) *Leader {
-	return &Leader{Config: cfg, schedules: newSchedules(), rules: placement.NewRuleBook(), loads: placement.NewNodeLoads(cfg.Store)}
+	l := &Leader{Config: cfg, schedules: newSchedules(), rules: placement.NewRuleBook(), turn: make(chan struct{}, 1)}
+	l.planner = l.newPlanner()
+	l.term, l.endTerm = context.WithCancel(context.Background())
+	return l
 }
 
 // Run leads until ctx ends, and returns when every loop has. barrier is the log
@@ -102,7 +112,9 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	defer l.Leases.Close()
 	defer l.Errors.ClearKind(model.NodeErrorSchedule) // the next leader may not have them
 	defer l.Errors.ClearKind(model.NodeErrorFence)
+	defer l.planner.Close()
 	g, ctx := errgroup.WithContext(ctx)
+	context.AfterFunc(ctx, l.endTerm)
 	for _, loop := range []func(context.Context) error{
 		l.verifyQuorum,
 		l.commitFires,

@@ -125,7 +125,7 @@ func TestNoPlanWithoutPendingShards(t *testing.T) {
 			t.Error("a node was looked at")
 			return model.NodeLoad{}, false
 		}
-		l.planPending(w.store.Watch())
+		l.planner.Plan()
 	})
 }
 
@@ -173,7 +173,7 @@ func BenchmarkPerNodeRun(b *testing.B) {
 			for run := 0; b.Loop(); run++ {
 				state.Do(model.OpStartRun, fsm.StartRun{At: now, ID: fmt.Sprint("R", run), Job: spec.Key()})
 				for range 2 { // the gate, and then the other shards
-					for p := l.planPending(state.Store.Watch()); !p.Empty(); p = l.planPending(state.Store.Watch()) {
+					for p := l.planner.Plan(); !p.Empty(); p = l.planner.Plan() {
 						l.commitPlan(b.Context(), p)
 						for hasBacklog(state.Store.Read()) {
 							state.Do(model.OpContinueBacklog, fsm.ContinueBacklog{At: now})
@@ -190,7 +190,7 @@ func BenchmarkPerNodeRun(b *testing.B) {
 	}
 }
 
-// BenchmarkPlanOneRun is what one wake-up of the placement loop costs. It is proportional to the nodes.
+// BenchmarkPlanOneRun is what one wake-up of the placement loop costs. It should not depend on the nodes.
 func BenchmarkPlanOneRun(b *testing.B) {
 	for _, nodes := range []int{200, 2000} {
 		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
@@ -198,7 +198,7 @@ func BenchmarkPlanOneRun(b *testing.B) {
 			state.Put(l.Clock.Now(), specOf("one"))
 			for run := 0; b.Loop(); run++ {
 				state.Do(model.OpStartRun, fsm.StartRun{At: l.Clock.Now(), ID: fmt.Sprint("R", run), Job: key("one")})
-				l.commitPlan(b.Context(), l.planPending(state.Store.Watch()))
+				l.commitPlan(b.Context(), l.planner.Plan())
 			}
 		})
 	}
@@ -209,7 +209,7 @@ func TestAPlanDoesNotAllocateForEachNode(t *testing.T) {
 	state, l := leaderOfWorkers(t, nodes)
 	state.Put(l.Clock.Now(), specOf("one"))
 	state.Do(model.OpStartRun, fsm.StartRun{At: l.Clock.Now(), ID: "R", Job: key("one")})
-	if allocs := testing.AllocsPerRun(3, func() { l.planPending(state.Store.Watch()) }); allocs > nodes/2 {
+	if allocs := testing.AllocsPerRun(3, func() { l.planner.Plan() }); allocs > nodes/2 {
 		t.Errorf("%.0f allocations for %d nodes", allocs, nodes)
 	}
 }

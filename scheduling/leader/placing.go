@@ -12,48 +12,41 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// placePoll is the longest time between two tries to place a pending shard. Polling is needed because placement also
-// depends on facts outside the store, such as the load of the nodes.
-const placePoll = time.Second
-
 // placeShards is the loop that assigns pending shards to nodes. If a run's gate is still pending, this loop also skips
 // the run when it overlaps another run or misses its deadline.
 func (l *Leader) placeShards(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := l.Clock.Mono()
-		ready := l.Leases.Changed()
-		v := l.Store.Watch()
-		// Watch the settings too. They store some pauses, whose end can unblock a shard without changing its row.
-		v.Settings()
-		plan := l.planPending(v)
+		ready, advanced, v := l.Leases.Changed(), l.Store.Advanced(), l.Store.Watch()
+		plan := l.planner.Plan()
 		planned := l.Clock.Mono()
-		switch {
-		case !plan.Empty():
-			l.commitPlan(ctx, plan)
-		case plan.Waiting:
-			watchRoom(v)
-			l.wait(ctx, v, model.Earliest(plan.Wake, l.Clock.Now().Add(model.Duration(placePoll))), ready)
-		default:
-			l.wait(ctx, v, plan.Wake)
+		if plan.Empty() {
+			l.wait(ctx, v, plan.Wake, ready, advanced)
+		} else {
+			l.commitInTurn(ctx, plan)
 		}
 		l.throttle(ctx, planned, planGap(time.Duration(planned-began)))
 	}
 	return nil
 }
 
-// planPending returns a plan for the pending shards of v. If there are none, which is the usual case, it returns an
-// empty plan without the cost of reading the nodes.
-func (l *Leader) planPending(v *fsm.View) *placement.Plan {
-	for range v.Pending() {
-		snapshot := l.Store.Read()
-		return l.planner().Plan(v, snapshot, placement.NewCluster(snapshot, l.facts(), l.Clock.NowIn(snapshot)))
+// commitInTurn commits a plan. If another plan is being committed, it instead waits for that one, which makes its own
+// plan outdated.
+func (l *Leader) commitInTurn(ctx context.Context, plan *placement.Plan) {
+	select {
+	case l.turn <- struct{}{}:
+		l.commitPlan(ctx, plan)
+	default:
+		l.turn <- struct{}{}
 	}
-	return &placement.Plan{}
+	<-l.turn
 }
 
-// planner returns a Planner with this leader's placement rules and horizon.
-func (l *Leader) planner() *placement.Planner {
-	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
+// newPlanner returns a Planner with this leader's placement rules and horizon.
+func (l *Leader) newPlanner() *placement.Planner {
+	return placement.NewPlanner(placement.PlannerConfig{
+		Store: l.Store, Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon), Facts: l.facts, Now: l.Clock.NowIn,
+	})
 }
 
 // facts returns the information about nodes that is not in the log, such as their leases and their load. Leases are
@@ -61,7 +54,7 @@ func (l *Leader) planner() *placement.Planner {
 func (l *Leader) facts() placement.Facts {
 	now, inContact := l.Leases.mono(), l.workersInContact()
 	return placement.Facts{
-		NodeLoads: l.loads, Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
+		Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
 		Ready:       func(node string) (uint64, bool) { return l.ready(node, now) },
 		Suspect:     func(node string) bool { return !inContact(node) && l.Health(node) != model.HealthOK },
 		LastContact: l.lastContact,
@@ -87,26 +80,6 @@ func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 		return
 	}
 	tick.Sleep(ctx, gap)
-}
-
-// watchRoom makes v watch everything whose change could make room for a pending shard: pools, XXL-JOB executors,
-// quotas, assigned shards and nodes. Reading the first row of a scan is enough to watch all its rows.
-func watchRoom(v *fsm.View) {
-	for range v.Pools() {
-		break
-	}
-	for range v.Executors() {
-		break
-	}
-	for range v.Quotas() {
-		break
-	}
-	for range v.Held() {
-		break
-	}
-	for range v.Nodes() {
-		break
-	}
 }
 
 // commitPlan commits the decisions of a plan to the log. Shards whose decision is refused or not committed stay

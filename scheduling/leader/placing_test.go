@@ -115,7 +115,7 @@ func TestFiresThatSitOnNoNode(t *testing.T) {
 		{"missed after its deadline", model.OverlapAllow, 2 * time.Second, "skipped missed"},
 		{"not before", model.OverlapAllow, 2*time.Second - time.Millisecond, " "},
 		{"not skipped before its instant", model.OverlapForbid, -time.Second, " "},
-		{"skipped while the one before it is active", model.OverlapForbid, placePoll, "skipped overlap"},
+		{"skipped while the one before it is active", model.OverlapForbid, time.Second, "skipped overlap"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			bubble(t, func(w *world) {

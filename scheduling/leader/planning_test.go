@@ -12,9 +12,10 @@ import (
 
 // plan makes one pass over what waits, as the placing loop does.
 func (w *world) plan() (*placement.Plan, *placement.Cluster) {
-	v := w.store.Read()
-	cluster := placement.NewCluster(v, placement.Facts{Ready: w.leases.Ready}, w.now())
-	return w.leader().planner().Plan(v, v, cluster), cluster
+	planner := w.leader().planner
+	_, cluster, release := planner.Remainder()
+	release()
+	return planner.Plan(), cluster
 }
 
 // heavyNow puts a heavy run that has waited for so long.
@@ -41,8 +42,8 @@ func TestAFullClusterHidesNoGate(t *testing.T) {
 		w.apply(model.OpDecideFires, fsm.DecideFires{At: w.now(), Decisions: []fsm.FireDecision{{Job: s.Key(), Version: 1, Instant: cur.Next, Next: cur.Next + 10e9}}})
 		w.after(cur.Next.Sub(w.now()) + 2*time.Second)
 		w.beat("n1")
-		if p, _ := w.plan(); len(p.Miss) != 1 || !p.Waiting {
-			t.Errorf("missed %v, stuck %v; want the one that is past its deadline, and the other", p.Miss, p.Waiting)
+		if p, _ := w.plan(); len(p.Miss) != 1 || p.Wake == 0 {
+			t.Errorf("missed %v, next look %v; want the one that is past its deadline, and another look for the other", p.Miss, p.Wake)
 		}
 	})
 }

@@ -79,22 +79,3 @@ func TestWarningIfNoNodeAcceptsTheJob(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
-
-func TestNoRoomForAPlainTaskSparesOtherSearches(t *testing.T) {
-	book := NewRuleBook()
-	rulesIn := func(namespace string, maxPerNode int) *Rules {
-		spec := specIn(namespace, "a", func(s *model.JobSpec) { s.Tasks[0].MaxPerNode = maxPerNode })
-		return book.share(compileRules(&spec, &spec.Tasks[0]))
-	}
-	run, shard := &model.Run{Opened: true}, &model.Shard{Index: 1, Weight: 1}
-	for _, selective := range []bool{false, true} {
-		full := noRoom{}
-		full.note(run, &Request{Rules: rulesIn("web", 0), Weight: 1, Start: noon}, &Cluster{now: noon, selective: selective})
-		if got := full.now(run, shard, nil, noon); got == selective {
-			t.Errorf("selective = %v: the whole cluster counts as full: %v", selective, got)
-		}
-		if !full.forBase(run, shard, rulesIn("web", 1), noon) || full.forBase(run, shard, rulesIn("db", 1), noon) {
-			t.Errorf("selective = %v: want the result to hold for namespace web only", selective)
-		}
-	}
-}

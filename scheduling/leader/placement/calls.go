@@ -14,7 +14,7 @@ import (
 // absent, the result is a copy that is bound to that node and asks nothing else, so that absent_nodes applies to it.
 func (c *Cluster) withAwaitedNode(run *model.Run, s *model.Shard, rules *Rules) (*model.Shard, *Rules) {
 	id := fsm.AwaitedNode(c.view, run, s)
-	if id == "" || c.byID[id] != nil {
+	if id == "" || c.has(id) {
 		return s, rules
 	}
 	bound := *s

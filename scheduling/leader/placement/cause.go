@@ -65,14 +65,20 @@ func (e *Explainer) causeNoPlace(run *model.Run, s *model.Shard) *model.Cause {
 
 // causeKey identifies the requests that the nodes refuse for the same reasons.
 type causeKey struct {
-	class requestClass
-	only  string
+	class     requestClass
+	namespace string
+	only      string
+	// line is set if the room of any node is reserved.
+	line model.Time
 }
 
 // causeNoNode returns why no node takes a request, or nil. It examines the nodes once for each class of requests, because
 // hundreds of runs may wait for the same reason.
 func (e *Explainer) causeNoNode(r *Request) *model.Cause {
-	key := causeKey{e.cluster.classOf(r), r.Only}
+	key := causeKey{class: e.cluster.classOf(r), namespace: r.Job.Namespace, only: r.Only}
+	if len(e.cluster.reserved) > 0 {
+		key.line = r.Line
+	}
 	cause, known := e.causes[key]
 	if !known || len(r.Among) > 0 {
 		var full *candidate

@@ -1,47 +1,85 @@
 package placement
 
 import (
-	"time"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Cluster is a snapshot of the nodes that can take work, with what they hold.
-// Placing adds to it, so that one snapshot serves a batch of decisions. It is
-// not safe for concurrent use.
+// Cluster is a snapshot of the nodes that can take work, with what they hold. Placing adds to it, so that one snapshot
+// serves a round of decisions. A [Planner] keeps its Cluster, and updates it for each round. It is not safe for concurrent
+// use.
 type Cluster struct {
-	view    *fsm.View
-	nodes   []*candidate // in the order of their IDs
-	byID    map[string]*candidate
-	spare   []candidate // allocated together, for add to use
-	now     model.Time
-	latency Latency
-	facts   Facts
-	// What was found out for this snapshot.
-	eligible map[*Rules]*eligible
-	tasks    map[taskKey]*taskLoad
-	pools    map[string]*poolRoom
-	uses     map[ruleKey]model.Use
-	last     lookedUp
+	view  *fsm.View
+	now   model.Time
+	facts Facts
+	held  *holdings
+	// rounds counts the calls of nextRound.
+	rounds int
+	// bookedAt has the nodes on which weight is booked for each future time.
+	bookedAt map[model.Time]map[*candidate]struct{}
+	// changes lists a node each time that it joins the cluster, or that anything changes which a filter or a scorer reads.
+	changes changeLog
+	members
+	round
+}
+
+// members holds the nodes that can take work, and what depends only on their rows. It lasts until one of them changes.
+type members struct {
+	nodes []*candidate // in the order of their IDs
+	byID  map[string]*candidate
+	// doubtful lists the nodes whose status is ready, but which are suspect or cannot be given work.
+	doubtful []*model.Node
+	// outdated is true once the nodes must be read again.
+	outdated bool
+	// selective is true if a node may refuse some jobs: a worker, or a server that runs none.
+	selective bool
+	// faults is true if a node has a fault, and so takes only what no other may.
+	faults bool
+
+	eligible map[nodeClass]*eligible
 	regions  map[string]bool
 	rankings map[requestClass]*classRankings
-	// lastTask caches the most recently used entry of tasks, to avoid a map lookup for each node.
-	lastTask *taskLoad
-	// quarantined caches quarantinedNodes.
-	quarantined map[*model.Quarantine]map[string]bool
-	// newWorkspaces has, by run ID, the nodes that placements in this snapshot have chosen for workspaces.
+}
+
+func newMembers(size int) members {
+	return members{byID: make(map[string]*candidate, size), eligible: map[nodeClass]*eligible{}, rankings: map[requestClass]*classRankings{}}
+}
+
+// round holds the decisions of one round, and the caches that last no longer.
+type round struct {
+	// altered lists a node each time that work is placed on it or its room is reserved. reserved lists only the latter.
+	altered, reserved []*candidate
+	reservations      map[demandClass]*reservation
+	// newWorkspaces has, by run ID, the nodes that placements in this round have chosen for workspaces.
 	newWorkspaces map[string]string
 	// draining has a snapshot for each draining node that still takes work; see serving.
 	draining map[string]*Cluster
-	// taken lists a node each time that work is placed on it or its room is reserved.
-	taken []*candidate
-	// selective is true if a node may refuse some jobs: a worker, or a server that runs none.
-	selective bool
-	// reservations is true once the room of any node is reserved.
-	reservations bool
-	// quarantines: some task has one. faults: some candidate has one, and so takes only what no other may.
-	quarantines, faults bool
+	// quarantines is true if any task has one.
+	quarantines bool
+	// polledAll is true after a call of pollAll.
+	polledAll bool
+
+	tasks map[taskKey]*taskLoad
+	// lastTask caches the most recently used entry of tasks, to avoid a map lookup for each node.
+	lastTask *taskLoad
+	pools    map[string]*poolRoom
+	uses     map[ruleKey]model.Use
+	nodeUse  map[*candidate]model.Use
+	last     lookedUp
+	// quarantined caches quarantinedNodes.
+	quarantined   map[*model.Quarantine]map[string]bool
+	roundRankings map[requestClass]*classRankings
+}
+
+func newRound(v *fsm.View) round {
+	return round{
+		quarantines:  v != nil && fsm.First(v.Quarantines()) != nil,
+		reservations: map[demandClass]*reservation{}, tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{},
+		uses: map[ruleKey]model.Use{}, nodeUse: map[*candidate]model.Use{},
+		quarantined: map[*model.Quarantine]map[string]bool{}, roundRankings: map[requestClass]*classRankings{},
+	}
 }
 
 // candidate is a node that may be given work.
@@ -55,116 +93,169 @@ type candidate struct {
 	// capacity at that instant, not before.
 	booked map[model.Time]int
 	total  int
-	// utilisation is how hard its machine works, by its own word; see [model.NodeLoad].
-	utilisation int
-	// load is what it has measured; inUse adds what does not show there yet, once some work has asked for that.
-	load  model.NodeLoad
-	inUse *model.Use
-	// suspect: its heartbeats are missing, though its lease has not lapsed.
-	suspect bool
 	// reserved: its room is for work that has waited for long, and for what stands
 	// before that in the queue.
 	reserved *model.Time
-}
-
-// Readiness returns which incarnation of a node work may be armed for.
-type Readiness func(node string) (incarnation uint64, ok bool)
-
-// Latency is the round trip between two regions, as far as it is known.
-type Latency func(from, to string) (rtt time.Duration, known bool)
-
-// Facts are what a snapshot shows beside the store: what only the node that
-// decides knows. Fields that are nil know nothing; Ready must be set.
-type Facts struct {
-	Ready   Readiness
-	Latency Latency
-	// Load is what a node said of its machine lately.
-	Load func(node string) (model.NodeLoad, bool)
-	// Suspect reports that a node is to get work only where no other can take it.
-	Suspect func(node string) bool
-	// Fault returns what is wrong with a node that is not Ready, if more is known than that.
-	Fault func(node string) *model.Cause
-	// LastContact returns how long ago a node was heard of.
-	LastContact func(node string) time.Duration
-	// NodeLoads, if not nil, spares reading all that the nodes hold for each snapshot.
-	NodeLoads *NodeLoads
+	// polled is the round in which condition was read.
+	polled int
+	condition
 }
 
 // NewCluster gathers the nodes that are ready and in touch, and their load.
 func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
-	c := readyNodes(v, facts.Ready, now)
-	c.readLoads(facts)
-	return c
-}
-
-// readLoads adds to each node the shards that it holds, and the other facts that placement needs.
-func (c *Cluster) readLoads(facts Facts) {
-	v, now := c.view, c.now
-	c.latency, c.facts = facts.Latency, facts
-	for _, n := range c.nodes {
-		if facts.Load != nil {
-			n.load, _ = facts.Load(n.node.ID)
-			n.utilisation = n.load.Utilisation()
-		}
-		n.suspect = facts.Suspect != nil && facts.Suspect(n.node.ID)
-		if facts.NodeLoads != nil {
-			facts.NodeLoads.of(n.node.ID).loadOn(n, v, now)
-		} else {
-			readNodeLoad(v, v, n.node.ID, loads{}).loadOn(n, v, now)
-		}
+	c := emptyCluster(v, now)
+	c.facts = facts
+	for s := range v.Held() {
+		c.held.count(loadOf(v, v.Run(s.RunID), s, now), 1)
 	}
-}
-
-// readyNodes returns a snapshot of the nodes that are ready and in touch, without what they hold.
-func readyNodes(v *fsm.View, ready Readiness, now model.Time) *Cluster {
-	c, most := emptyCluster(v, now), v.CountNodes(model.NodeReady)
-	c.nodes, c.byID, c.spare = make([]*candidate, 0, most), make(map[string]*candidate, most), make([]candidate, most)
-	for n := range v.Nodes() {
-		if n.Status != model.NodeReady {
-			continue
-		}
-		if inc, ok := ready(n.ID); ok && inc == n.Incarnation {
-			c.add(n)
-			c.faults = c.faults || n.Fault != nil
-		}
-	}
-	for range v.Quarantines() {
-		c.quarantines = true
-		break
-	}
+	c.readNodes()
 	return c
 }
 
 func emptyCluster(v *fsm.View, now model.Time) *Cluster {
-	return &Cluster{
-		view: v, now: now, byID: map[string]*candidate{}, eligible: map[*Rules]*eligible{},
-		tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{}, uses: map[ruleKey]model.Use{},
-		quarantined: map[*model.Quarantine]map[string]bool{},
-	}
+	return &Cluster{view: v, now: now, held: newHoldings(), bookedAt: map[model.Time]map[*candidate]struct{}{}, members: newMembers(0), round: newRound(v)}
 }
 
-func (c *Cluster) add(n *model.Node) {
-	if len(c.spare) == 0 {
-		c.spare = make([]candidate, 1)
+// nextRound takes back the decisions of the previous round, and updates the nodes whose load has changed. The caller has
+// brought c.held up to date, and then calls readNodes if c.outdated is set.
+func (c *Cluster) nextRound(v *fsm.View, facts Facts, now model.Time) {
+	altered := c.altered
+	c.view, c.facts, c.now, c.round = v, facts, now, newRound(v)
+	c.rounds++
+	c.changes.trim(len(c.nodes))
+	for _, n := range altered {
+		c.held.changed[n.node.ID] = struct{}{}
 	}
-	cand := &c.spare[0]
-	*cand, c.spare = candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation}, c.spare[1:]
-	c.nodes = append(c.nodes, cand)
-	c.byID[n.ID] = cand
-	c.selective = c.selective || n.Worker || n.NoJobs
+	for id := range c.held.changed {
+		if n := c.byID[id]; n != nil {
+			c.load(n)
+		}
+	}
+	c.held.changed = map[string]struct{}{}
+	c.pollSome()
 }
 
-func (c *candidate) take(at model.Time, weight int, now model.Time) {
-	c.total += weight
-	if at <= now {
-		c.busy += weight
+// readNodes finds the nodes that can take work. It keeps the candidates that have not changed, and returns the IDs of the
+// other nodes that are candidates now or were before.
+func (c *Cluster) readNodes() (changed []string) {
+	old := c.byID
+	c.members = newMembers(c.view.CountNodes(model.NodeReady))
+	for row := range c.view.Nodes() {
+		if row.Status != model.NodeReady {
+			continue
+		}
+		current := c.facts.conditionOf(row)
+		if current.absent || current.suspect {
+			c.doubtful = append(c.doubtful, row)
+		}
+		if current.absent {
+			continue
+		}
+		n := old[row.ID]
+		if n == nil || n.node != row || n.absent {
+			n = &candidate{node: row, incarnation: row.Incarnation}
+			c.load(n)
+			changed = append(changed, row.ID)
+		}
+		c.include(n)
+		c.setCondition(n, current)
+	}
+	for id, n := range old {
+		if c.byID[id] != n {
+			n.absent = true
+			c.unbook(n)
+			changed = append(changed, id)
+		}
+	}
+	return changed
+}
+
+// add appends a node that holds nothing.
+func (c *Cluster) add(row *model.Node) *candidate {
+	n := &candidate{node: row, incarnation: row.Incarnation}
+	c.include(n)
+	return n
+}
+
+func (c *Cluster) include(n *candidate) {
+	n.place, c.nodes = len(c.nodes), append(c.nodes, n)
+	c.byID[n.node.ID] = n
+	c.selective = c.selective || n.node.Worker || n.node.NoJobs
+	c.faults = c.faults || n.node.Fault != nil
+}
+
+// load resets a node to the weight that it holds according to the log.
+func (c *Cluster) load(n *candidate) {
+	c.unbook(n)
+	for at, weight := range c.held.onNode[n.node.ID] {
+		c.book(n, at, weight)
+	}
+	c.changes.add(n)
+}
+
+// book adds weight that needs room from the given time on.
+func (c *Cluster) book(n *candidate, at model.Time, weight int) {
+	n.total += weight
+	if at <= c.now {
+		n.busy += weight
 		return
 	}
-	if c.booked == nil {
-		c.booked = map[model.Time]int{}
+	if n.booked == nil {
+		n.booked = map[model.Time]int{}
 	}
-	c.booked[at] += weight
+	n.booked[at] += weight
+	if c.bookedAt[at] == nil {
+		c.bookedAt[at] = map[*candidate]struct{}{}
+	}
+	c.bookedAt[at][n] = struct{}{}
+}
+
+// unbook removes all weight and any reservation from a node.
+func (c *Cluster) unbook(n *candidate) {
+	for at := range n.booked {
+		delete(c.bookedAt[at], n)
+		if len(c.bookedAt[at]) == 0 {
+			delete(c.bookedAt, at)
+		}
+	}
+	n.busy, n.total, n.booked, n.reserved = 0, 0, nil, nil
+}
+
+// alter records that a decision of this round has changed a node.
+func (c *Cluster) alter(n *candidate) {
+	c.altered = append(c.altered, n)
+	c.changes.add(n)
 }
 
 // free returns the capacity left at an instant.
 func (c *candidate) free(at model.Time) int { return c.node.Capacity - c.busy - c.booked[at] }
+
+// changeLog lists the nodes that have changed recently. A reader remembers its position, and later examines only the
+// nodes after it.
+type changeLog struct {
+	// dropped is the position of nodes[0].
+	dropped int
+	nodes   []*candidate
+}
+
+// noPosition is a position that a changeLog never has.
+const noPosition = -1
+
+func (l *changeLog) add(n *candidate) { l.nodes = append(l.nodes, n) }
+
+func (l *changeLog) end() int { return l.dropped + len(l.nodes) }
+
+// since returns the nodes after a position. known is false if some of them have been dropped.
+func (l *changeLog) since(position int) (nodes []*candidate, known bool) {
+	if position < l.dropped {
+		return nil, false
+	}
+	return slices.Clip(l.nodes[position-l.dropped:]), true
+}
+
+// trim drops old entries, and keeps at least the given number.
+func (l *changeLog) trim(keep int) {
+	if excess := len(l.nodes) - keep; excess > keep {
+		l.dropped, l.nodes = l.dropped+excess, slices.Clone(l.nodes[excess:])
+	}
+}

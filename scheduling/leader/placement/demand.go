@@ -21,7 +21,7 @@ type Demand struct {
 }
 
 type fitKey struct {
-	rules  *Rules
+	nodes  nodeClass
 	weight int
 }
 
@@ -44,11 +44,12 @@ func (d *Demand) Helps(s *model.Shard) bool {
 	case !run.Opened && !d.view.ConditionMet(run): // it would wait on the machine
 		return false
 	}
-	key := fitKey{d.rules.OfShard(d.view, run, s), s.Weight}
+	rules := d.rules.OfShard(d.view, run, s)
+	key := fitKey{rules.class(), s.Weight}
 	fits, known := d.fits[key]
 	if !known {
 		for _, n := range d.nodes {
-			if mayEverTake(n, key.rules, key.weight) {
+			if mayEverTake(n, rules, s.Weight) {
 				fits, d.Wanted[n.ID] = true, true
 			}
 		}

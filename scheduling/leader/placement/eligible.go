@@ -24,7 +24,16 @@ type eligible struct {
 	nodes    []*candidate // those that pass the node filters
 	points   []int        // what each of them scores by the node scorers
 	distance []time.Duration
+	// expires is when the distances must be computed again, or 0 if the rules have no region.
+	expires model.Time
 }
+
+const (
+	// distanceLife is how long a Cluster keeps using the measured distances between regions.
+	distanceLife = model.Duration(10 * time.Second)
+	// maxEligible bounds the cached lists of eligible nodes, by the number of nodes that they could have together.
+	maxEligible = 1 << 20
+)
 
 // indexOf returns the position of a node in nodes. n may be nil.
 func (e *eligible) indexOf(n *candidate) (i int, found bool) {
@@ -40,7 +49,7 @@ func (e *eligible) only(n *candidate) *eligible {
 	if !found {
 		return &eligible{}
 	}
-	return &eligible{e.nodes[i : i+1], e.points[i : i+1], e.distance[i : i+1]}
+	return &eligible{nodes: e.nodes[i : i+1], points: e.points[i : i+1], distance: e.distance[i : i+1]}
 }
 
 // nodesFor returns the eligible nodes of a request: at most one if it is bound to a node.
@@ -56,24 +65,29 @@ func (c *Cluster) eligibleFor(rules *Rules) *eligible {
 	if !c.selective && rules.isPlain() {
 		rules = nil // all nodes are eligible, in every namespace
 	}
-	if v := c.eligible[rules]; v != nil {
-		return v
+	class := rules.class()
+	if may := c.eligible[class]; may != nil && (may.expires == 0 || c.now < may.expires) {
+		return may
 	}
-	v := &eligible{}
-	c.eligible[rules] = v
+	may := &eligible{}
+	evictOne(c.eligible, maxEligible/max(len(c.nodes), minRanked))
+	c.eligible[class] = may
 	if rules == nil {
-		v.nodes, v.points, v.distance = c.nodes, make([]int, len(c.nodes)), make([]time.Duration, len(c.nodes))
-		return v
+		may.nodes, may.points, may.distance = c.nodes, make([]int, len(c.nodes)), make([]time.Duration, len(c.nodes))
+		return may
+	}
+	if rules.region.name != "" {
+		may.expires = c.now.Add(distanceLife)
 	}
 	r := &Request{Rules: rules}
 	for _, n := range c.nodes {
 		if firstRefusal(nodeFilters, c, n, r) == nil {
-			v.nodes = append(v.nodes, n)
-			v.points = append(v.points, sum(nodeScorers, c, n, r))
-			v.distance = append(v.distance, c.distance(n, rules.region))
+			may.nodes = append(may.nodes, n)
+			may.points = append(may.points, sum(nodeScorers, c, n, r))
+			may.distance = append(may.distance, c.distance(n, rules.region))
 		}
 	}
-	return v
+	return may
 }
 
 // Warnings returns what keeps tasks of the jobs from any node that is in the cluster, a
@@ -89,20 +103,19 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 		return nil
 	}
 	var found []string
-	book := NewRuleBook()
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		inRegion := func(n *candidate) bool { return n.node.Region == spec.Region }
 		if spec.Region != "" && spec.RegionPolicy != model.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
 			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
 		}
-		found = append(found, c.taskWarnings(book, spec)...)
+		found = append(found, c.taskWarnings(spec)...)
 	}
 	return found
 }
 
 // taskWarnings returns the warnings about the tasks of one job, and about its workspace.
-func (c *Cluster) taskWarnings(book *RuleBook, spec *model.JobSpec) (found []string) {
+func (c *Cluster) taskWarnings(spec *model.JobSpec) (found []string) {
 	kind := kindOf(spec)
 	var inWorkspace *model.Task
 	for i := range spec.Tasks {
@@ -113,7 +126,7 @@ func (c *Cluster) taskWarnings(book *RuleBook, spec *model.JobSpec) (found []str
 		if spec.UsesWorkspace(task) {
 			inWorkspace = task
 		}
-		if text := c.warning(spec, task, book.share(compileRulesAs(kind, spec, task))); text != "" {
+		if text := c.warning(spec, task, compileRulesAs(kind, spec, task)); text != "" {
 			found = append(found, text)
 		}
 	}
@@ -132,9 +145,6 @@ func (c *Cluster) taskWarnings(book *RuleBook, spec *model.JobSpec) (found []str
 // warning returns what keeps a task from every node of the cluster; "" if nothing does.
 func (c *Cluster) warning(spec *model.JobSpec, t *model.Task, rules *Rules) string {
 	may := c.eligibleFor(rules).nodes
-	if !rules.plain {
-		delete(c.eligible, rules) // the cache would otherwise grow with the number of tasks
-	}
 	largest := 0
 	for _, n := range may {
 		largest = max(largest, n.node.Capacity)

@@ -102,7 +102,9 @@ func FindAlternatives(v *fsm.View, ready Readiness, batch *fsm.ReportAttempts) {
 			continue
 		}
 		if c == nil {
-			c, rules = readyNodes(v, ready, batch.At), NewRuleBook()
+			c, rules = emptyCluster(v, batch.At), NewRuleBook()
+			c.facts.Ready = ready
+			c.readNodes()
 		}
 		run := v.Run(s.RunID)
 		r := c.requestFor(v, run, s, rules.OfShard(v, run, s), batch.At)

@@ -42,10 +42,20 @@ func (s *site) start(job string) string {
 	return id
 }
 
+func (s *site) planner(facts func() Facts) *Planner {
+	return NewPlanner(PlannerConfig{Store: s.Store, Rules: NewRuleBook(), Facts: facts, Now: func(*fsm.View) model.Time { return s.now }})
+}
+
+// plan returns the first plan of a new Planner.
+func (s *site) plan(facts Facts) *Plan {
+	planner := s.planner(func() Facts { return facts })
+	defer planner.Close()
+	return planner.Plan()
+}
+
 // place arms what it can.
 func (s *site) place() []fsm.Placement {
-	v := s.Store.Read()
-	plan := (&Planner{Rules: NewRuleBook()}).Plan(v, v, NewCluster(v, s.facts(), s.now))
+	plan := s.plan(s.facts())
 	s.Do(model.OpArmShards, fsm.ArmShards{At: s.now, Placements: plan.Placements})
 	return plan.Placements
 }
@@ -174,8 +184,8 @@ func TestAQuarantineCostsNoSearchForEachShard(t *testing.T) {
 	s.start("j")
 	s.end(s.place()[0], fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	s.fail(s.place()[0], model.FaultOfTask)
-	v, planner := s.Store.Read(), Planner{Rules: NewRuleBook()}
-	if made := testing.AllocsPerRun(1, func() { planner.Plan(v, v, NewCluster(v, s.facts(), s.now)) }); made > 200 {
+	planner := s.planner(s.facts)
+	if made := testing.AllocsPerRun(1, func() { planner.Plan() }); made > 200 {
 		t.Errorf("%.0f allocations for a plan that places nothing", made)
 	}
 }

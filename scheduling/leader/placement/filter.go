@@ -19,13 +19,13 @@ type filter struct {
 }
 
 // nodeFilters depend on the task's rules and the node alone. They are asked once
-// for each node and each [Rules] of a snapshot: not for each shard.
+// for each node and each nodeClass: not for each shard.
 var nodeFilters = []filter{admitted, inRegion, constraints}
 
 // workFilters depend on what the nodes hold. A node passes them in this order, and
 // the first that it does not pass is the one that counts in the explanation: what
 // no waiting mends stands first, and room last. A field of the request that a filter
-// or a scorer reads must be part of requestClass.
+// or a scorer reads must be part of requestClass, and one that a filter reads also of demandClass.
 var workFilters = []filter{bound, sound, unquarantined, perNode, unreserved, capacity}
 
 // usualFilters are those of them that can refuse a node while there is neither a fault nor a quarantine.
@@ -111,7 +111,7 @@ var bound = filter{
 var perNode = filter{
 	kind: model.CauseCapacity,
 	pass: func(c *Cluster, n *candidate, r *Request) bool {
-		return r.Rules == nil || r.Rules.maxPerNode == 0 || c.taskLoad(r).onNode[n.place] < r.Rules.maxPerNode
+		return r.Rules == nil || r.Rules.maxPerNode == 0 || c.taskLoad(r).held[n.node.ID] < r.Rules.maxPerNode
 	},
 	why: func(_ *Cluster, _ *candidate, r *Request) string {
 		return fmt.Sprintf("max_per_node = %d is reached", r.Rules.maxPerNode)

@@ -46,8 +46,8 @@ func plus(a, b model.Use) model.Use {
 // inUse returns what a node has measured, plus what is expected of the attempts that do not show in that yet. It reads
 // what the node holds once for a snapshot, and only if some work goes by it.
 func (c *Cluster) inUse(n *candidate) model.Use {
-	if n.inUse != nil {
-		return *n.inUse
+	if use, known := c.nodeUse[n]; known {
+		return use
 	}
 	use := model.Use{MilliCores: int64(n.load.Average * 1000), Memory: n.load.MemoryTotal - n.load.MemoryAvailable}.Bounded()
 	for s := range c.view.HeldBy(n.node.ID) {
@@ -61,13 +61,11 @@ func (c *Cluster) inUse(n *candidate) model.Use {
 			use = plus(use, model.Use{MilliCores: e.MilliCores * left / whole, Memory: e.Memory * left / whole})
 		}
 	}
-	n.inUse = &use
+	c.nodeUse[n] = use
 	return use
 }
 
-func (c *Cluster) expectedOf(r *Request) model.Use {
-	return c.expected(ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task})
-}
+func (c *Cluster) expectedOf(r *Request) model.Use { return c.expected(r.task()) }
 
 // expected returns what an attempt of a task is taken to use: what its earlier ones have, or else its limits. It is
 // nothing for a task that is not placed by load.

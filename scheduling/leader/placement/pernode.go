@@ -86,7 +86,7 @@ func (c *Cluster) mustCutAgain(s *model.Shard, rules *Rules) bool {
 
 // whyLeftOut returns why the node of a shard is to be left out of its per_node task, or "" if it is not.
 func (c *Cluster) whyLeftOut(s *model.Shard) string {
-	if s.NodeID == "" || c.byID[s.NodeID] != nil || !fsm.MayLeaveOut(c.view, s) {
+	if s.NodeID == "" || c.has(s.NodeID) || !fsm.MayLeaveOut(c.view, s) {
 		return ""
 	}
 	n := c.view.Node(s.NodeID)
@@ -174,7 +174,7 @@ func (c *Cluster) lastContact(n *model.Node) time.Duration {
 }
 
 func (c *Cluster) clockIsOff(n *model.Node) bool {
-	return c.byID[n.ID] == nil && c.facts.Fault != nil && c.facts.Fault(n.ID).Is(model.CauseClockOff)
+	return !c.has(n.ID) && c.facts.Fault != nil && c.facts.Fault(n.ID).Is(model.CauseClockOff)
 }
 
 // shardsOf returns how the task of a shard is cut, nil if it is not, and the priority of its job.
@@ -193,7 +193,7 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 		return ""
 	}
 	n := c.view.Node(s.NodeID)
-	absent := n != nil && (c.byID[n.ID] == nil || isOutdated(n, rules))
+	absent := n != nil && (!c.has(n.ID) || isOutdated(n, rules))
 	if absent && n.Status != model.NodeLeft {
 		rule, _ := c.shardsOf(s)
 		if run != nil && run.BoundByCall() && !rule.ForEachNode() {

@@ -45,6 +45,8 @@ type Request struct {
 	among map[string]bool
 }
 
+func (r *Request) task() ruleKey { return ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task} }
+
 // allows reports whether Only and Among permit a node.
 func (r *Request) allows(node string) bool {
 	const longList = 16
@@ -80,7 +82,13 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 		return nil
 	}
 	c = c.serving(r)
+	if r.Rules.goesByLoad() {
+		c.pollAll()
+	}
 	best, fits := c.choose(r)
+	for fits > 0 && c.poll(best.node) { // it was chosen by facts that are out of date
+		best, fits = c.choose(r)
+	}
 	if fits == 0 {
 		return nil
 	}
@@ -123,24 +131,30 @@ func (c *Cluster) bestOf(may *eligible, r *Request) (best choice, fits int) {
 
 // rate scores one of the eligible nodes. It returns the zero choice if a filter refuses the node.
 func (c *Cluster) rate(may *eligible, i int, r *Request) choice {
-	n, filters := may.nodes[i], usualFilters
-	if c.faults || c.quarantines {
-		filters = workFilters
-	}
-	if firstRefusal(filters, c, n, r) != nil {
+	n := may.nodes[i]
+	if !c.passes(n, r) {
 		return choice{}
 	}
 	return choice{n, may.points[i], may.points[i] + sum(workScorers, c, n, r), may.distance[i]}
 }
 
+// passes reports whether an eligible node can take a request now.
+func (c *Cluster) passes(n *candidate, r *Request) bool {
+	filters := usualFilters
+	if c.faults || c.quarantines {
+		filters = workFilters
+	}
+	return !n.absent && firstRefusal(filters, c, n, r) == nil
+}
+
 // take adds what was placed to the snapshot.
 func (c *Cluster) take(n *candidate, r *Request) {
-	n.take(r.Start, r.Weight, c.now)
-	c.taken = append(c.taken, n)
+	c.book(n, r.Start, r.Weight)
+	c.alter(n)
 	c.usePools(r)
 	c.noteWorkspace(r, n.node.ID)
 	if r.Rules.goesByLoad() {
-		n.inUse = new(plus(c.inUse(n), c.expectedOf(r)))
+		c.nodeUse[n] = plus(c.inUse(n), c.expectedOf(r))
 	}
 	if r.Rules.counts() {
 		c.taskLoad(r).add(n)

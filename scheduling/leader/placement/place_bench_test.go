@@ -105,18 +105,3 @@ func BenchmarkPlace(b *testing.B) {
 		}
 	}
 }
-
-// BenchmarkSnapshot is what a plan costs before its first decision, with many
-// attempts at work that did not change since the last.
-func BenchmarkSnapshot(b *testing.B) {
-	for _, held := range []int{100, 10_000} {
-		b.Run(fmt.Sprintf("held=%d", held), func(b *testing.B) {
-			store := benchStore(b, 50, 1, held, nil)
-			loads := NewNodeLoads(store)
-			defer cpuPerOp(b)()
-			for b.Loop() {
-				NewCluster(store.Read(), Facts{Ready: allReady, NodeLoads: loads}, 2)
-			}
-		})
-	}
-}

@@ -149,7 +149,7 @@ func TestPlacementChoices(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			for i, b := range tt.busy {
-				tt.c.nodes[i].take(noon, b, noon)
+				tt.c.book(tt.c.nodes[i], noon, b)
 			}
 			if got := place(tt.c, tt.r); got != tt.want {
 				t.Errorf("%s, want %s", got, tt.want)
@@ -184,7 +184,7 @@ func TestNewClusterTakesEligibleNodes(t *testing.T) {
 func TestSuspectsComeLast(t *testing.T) {
 	c := farm(100, 100)
 	c.nodes[0].suspect = true
-	c.nodes[1].take(noon, 90, noon)
+	c.book(c.nodes[1], noon, 90)
 	for i, want := range []string{"n01", "n00"} {
 		p := c.Place(&Request{Weight: 10, Start: noon, With: "n00"})
 		if p == nil || p.Node != want {

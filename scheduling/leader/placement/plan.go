@@ -1,12 +1,18 @@
 package placement
 
 import (
+	"time"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // MaxPlacements bounds one entry of the log.
 const MaxPlacements = 1000
+
+// pollInterval is the longest time between two rounds while work waits for a node. Polling is needed because placement
+// also depends on facts outside the store, such as how long a node has been silent.
+const pollInterval = model.Duration(time.Second)
 
 // Plan is what is to be done about the shards that wait for a place.
 type Plan struct {
@@ -22,190 +28,150 @@ type Plan struct {
 	LeftOut map[string][]model.AttemptRef
 	// Wake is when to plan again if nothing changes; 0 if there is no such time.
 	Wake model.Time
-	// Waiting: a shard found no place.
-	Waiting bool
 
-	cutFor int // how many nodes Cuts name in all
+	// ended counts the shards in Skip, Miss, Orphaned and LeftOut, and cutFor the nodes that Cuts name.
+	ended, cutFor int
+}
+
+func newPlan() *Plan {
+	return &Plan{Orphaned: map[string][]model.AttemptRef{}, LeftOut: map[string][]model.AttemptRef{}}
 }
 
 // Empty reports whether there is nothing to put into the log.
-func (p *Plan) Empty() bool {
-	return len(p.Placements)+len(p.Skip)+len(p.Miss)+len(p.Cuts)+len(p.Orphaned)+len(p.LeftOut) == 0
+func (p *Plan) Empty() bool { return len(p.Placements)+len(p.Cuts)+p.ended == 0 }
+
+// full reports whether the remaining shards must be left to the next plan.
+func (p *Plan) full() bool { return len(p.Placements) == MaxPlacements || p.ended == MaxPlacements }
+
+// end returns one of the plan's lists with a shard that is not going to start.
+func (p *Plan) end(list []model.AttemptRef, s *model.Shard) []model.AttemptRef {
+	p.ended++
+	return append(list, s.Ref())
 }
 
-// Planner plans for what waits for a place.
-type Planner struct {
-	Rules *RuleBook
-	// Horizon is how far ahead of its time a shard is placed.
-	Horizon model.Duration
+// examine decides everything about a pending shard but its node. If the shard is ready for one, examine returns the request.
+// Otherwise decided reports whether the plan now says what becomes of the shard. run is nil if it has been removed.
+//
+// What the result depends on must be covered by dependenciesOf.
+func (p *Plan) examine(c *Cluster, book *RuleBook, run *model.Run, s *model.Shard, horizon model.Duration) (r *Request, decided bool) {
+	s, rules := c.withAwaitedNode(run, s, book.OfShard(c.view, run, s))
+	absence := c.whyLeftOut(s)
+	if absence == "" && p.strand(s, c.orphaned(run, s, rules)) {
+		return nil, true
+	}
+	start, waits := readiness(c.view, run, s, c.now)
+	switch {
+	case waits == runEnds || waits == firesRetract || waits == jobPaused:
+		return nil, false
+	case p.settle(c.view, run, s, c.now):
+		return nil, true
+	case waits != noObstacle || start > c.now.Add(horizon):
+		return nil, false
+	case p.strand(s, c.workspaceLost(run, s, rules)): // only now, because the node may return before the shard is due
+		return nil, true
+	case absence != "" && start > c.now:
+		return nil, false
+	case absence != "":
+		p.LeftOut[absence] = p.end(p.LeftOut[absence], s)
+		return nil, true
+	case s.Uncut || c.mustCutAgain(s, rules):
+		return nil, p.cut(c, s, rules)
+	}
+	return c.requestFor(c.view, run, s, rules, start), false
 }
 
-// Plan looks at every pending shard of v once, in the order of the queue, and places on
-// the cluster what it can. What is read through v wakes who watches it, so everything else
-// is read through snapshot, a later or equal state.
-func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
-	p := &Plan{Orphaned: map[string][]model.AttemptRef{}, LeftOut: map[string][]model.AttemptRef{}}
-	now := cluster.now
-	full, quarantined := noRoom{}, map[ruleKey]noRoom{} // other tasks with its rules may go where such a one may not
-	var run *model.Run                                  // that of the shard before: they come run by run
-	for s := range v.Pending() {
-		if len(p.Placements) == MaxPlacements {
-			break
-		}
-		if run == nil || run.ID != s.RunID {
-			run = snapshot.Run(s.RunID)
-		}
-		if !cluster.faults && full.now(run, s, nil, now) { // what nothing is asked of has most room
-			p.Waiting = true
-			continue
-		}
-		s, rules := cluster.withAwaitedNode(run, s, pl.Rules.OfShard(snapshot, run, s))
-		task := ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}
-		if full.now(run, s, rules, now) || !cluster.faults && full.forBase(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
-			p.Waiting = true
-			continue
-		}
-		absence := cluster.whyLeftOut(s)
-		if absence == "" && p.strand(s, cluster.orphaned(run, s, rules)) {
-			continue
-		}
-		start, ready := p.startOf(snapshot, run, s, now, pl.Horizon)
-		if !ready || p.strand(s, cluster.workspaceLost(run, s, rules)) { // the node may return before the shard is due
-			continue
-		}
-		if absence != "" {
-			p.leaveOut(s, absence, start <= now)
-			continue
-		}
-		if s.Uncut || cluster.mustCutAgain(s, rules) {
-			p.cut(cluster.cutFor(s, rules))
-			continue
-		}
-		req := cluster.requestFor(snapshot, run, s, rules, start)
-		if placement := cluster.Place(req); placement != nil {
-			placement.Version = s.Version
-			p.Placements = append(p.Placements, *placement)
-			continue
-		}
-		p.Waiting = true
-		cluster.reserve(req)
-		known := full
-		if cluster.quarantineOf(req) != nil {
-			known = noRoom{}
-			quarantined[task] = known
-		}
-		if len(s.Pools) == 0 && cluster.poolsFit(req) { // otherwise the nodes may have room
-			known.note(run, req, cluster)
+// dependenciesOf returns what must change before examine can give another result for a shard, and the next time at which
+// it can do so without a change, or 0. The settings and the quotas are left out, because every shard depends on them.
+func dependenciesOf(c *Cluster, run *model.Run, s *model.Shard, horizon model.Duration) (subjects []subject, at model.Time) {
+	subjects = subjectsOfRun(c.view, run, s)
+	if run == nil {
+		return subjects, 0
+	}
+	times := []model.Time{run.StartFrom(s).Add(-horizon), run.StartFrom(s), run.NotBefore}
+	if run.BoundsStart(s) {
+		times = append(times, run.StartDeadline+1)
+	}
+	if s.App != "" {
+		subjects = append(subjects, appSubject(model.JobKey{Namespace: s.Namespace, Name: s.App}))
+	}
+	if s.InWorkspace && !run.Workspace.InUse() {
+		subjects = append(subjects, workspaceSubject(run.ID))
+	}
+	polled := s.Uncut || len(s.Among) > 0
+	if polled {
+		subjects = append(subjects, anyNode)
+	}
+	for _, node := range boundNodes(run, s) {
+		subjects = append(subjects, nodeSubject(node))
+		polled = polled || !c.has(node)
+	}
+	if polled {
+		times = append(times, c.now.Add(pollInterval))
+	}
+	for _, t := range times {
+		if t > c.now {
+			at = model.Earliest(at, t)
 		}
 	}
-	return p
+	return subjects, at
+}
+
+// boundNodes returns the nodes to which a shard is or may become bound: by its task, by the call of its run, or by a workspace.
+func boundNodes(run *model.Run, s *model.Shard) (nodes []string) {
+	if s.NodeID != "" {
+		nodes = append(nodes, s.NodeID)
+	}
+	if run.BoundByCall() && run.State == model.RunPending {
+		nodes = append(nodes, run.Origin)
+	}
+	if s.InWorkspace && run.Workspace != nil {
+		nodes = append(nodes, run.Workspace.Node)
+	}
+	return nodes
+}
+
+// place adds a placement for a request, and reports whether there was room.
+func (p *Plan) place(c *Cluster, r *Request) bool {
+	placement := c.Place(r)
+	if placement != nil {
+		placement.Version = r.Version
+		p.Placements = append(p.Placements, *placement)
+	}
+	return placement != nil
 }
 
 // strand gives up a shard for the given reason, and reports whether there is one.
 func (p *Plan) strand(s *model.Shard, why string) bool {
 	if why != "" {
-		p.Orphaned[why] = append(p.Orphaned[why], s.Ref())
+		p.Orphaned[why] = p.end(p.Orphaned[why], s)
 	}
 	return why != ""
 }
 
-// leaveOut leaves out the node of a shard that is due. Until then, the node may return.
-func (p *Plan) leaveOut(s *model.Shard, why string, due bool) {
-	if !due {
-		p.Waiting = true
-		return
+// cut has the task of a shard cut for some nodes, and reports whether there are any. What would make the entry too large is
+// left to the next plan.
+func (p *Plan) cut(c *Cluster, s *model.Shard, rules *Rules) bool {
+	if p.cutFor >= MaxPlacements {
+		return true
 	}
-	p.LeftOut[why] = append(p.LeftOut[why], s.Ref())
-}
-
-// cut has a task cut for some nodes. What would make the entry too large is left to the
-// next plan.
-func (p *Plan) cut(cut fsm.Cut) {
-	switch {
-	case len(cut.Nodes) == 0 && cut.Failure == "":
-		p.Waiting = true
-	case p.cutFor < MaxPlacements:
-		p.Cuts = append(p.Cuts, cut)
-		p.cutFor += max(len(cut.Nodes)+len(cut.LeftOut), 1)
+	cut := c.cutFor(s, rules)
+	if len(cut.Nodes) == 0 && cut.Failure == "" {
+		return false
 	}
-}
-
-// startOf returns when a pending shard is to start, now or within the horizon. One that
-// is not ready to be placed is noted in the plan: when to look at it again, that it waits,
-// or its outcome.
-func (p *Plan) startOf(v *fsm.View, run *model.Run, s *model.Shard, now model.Time, horizon model.Duration) (start model.Time, ready bool) {
-	start, waits := readiness(v, run, s, now)
-	if waits == runEnds || waits == firesRetract || waits == jobPaused || p.settle(v, run, s, now) {
-		return 0, false
-	}
-	switch {
-	case start > now.Add(horizon):
-		p.Wake = model.Earliest(p.Wake, start.Add(-horizon))
-	case waits == runsBefore, waits == noExecutor:
-		p.Waiting = true
-		if start > now { // then it may be skipped
-			p.Wake = model.Earliest(p.Wake, start)
-		}
-	default:
-		return start, true
-	}
-	return 0, false
+	p.Cuts = append(p.Cuts, cut)
+	p.cutFor += max(len(cut.Nodes)+len(cut.LeftOut), 1)
+	return true
 }
 
 // settle notes the outcome of a gate that will not start, and reports whether it has one.
 func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) bool {
 	switch outcomeUnplaced(v, run, s, now) {
 	case fsm.ReportMissed:
-		p.Miss = append(p.Miss, s.Ref())
-		return true
+		p.Miss = p.end(p.Miss, s)
 	case fsm.ReportSkipped:
-		p.Skip = append(p.Skip, s.Ref())
-		return true
-	}
-	if run.BoundsStart(s) {
-		p.Wake = model.Earliest(p.Wake, run.StartDeadline+1)
-	}
-	return false
-}
-
-// noRoom records, for each set of rules, the smallest weight that no node could take in this plan. It avoids a search
-// of all nodes for each waiting shard. The key nil means that no node at all had room.
-type noRoom map[*Rules]int
-
-func (n noRoom) note(run *model.Run, r *Request, c *Cluster) {
-	if !run.Opened || r.Only != "" || r.Start > c.now {
-		return
-	}
-	n.lower(r.Rules, r.Weight)
-	if !c.selective && r.Rules.isPlain() { // every node was considered
-		n.lower(nil, r.Weight)
-	}
-}
-
-func (n noRoom) lower(rules *Rules, weight int) {
-	if least, known := n[rules]; !known || weight < least {
-		n[rules] = weight
-	}
-}
-
-// forBase reports whether a shard would find no place even without its constraints.
-func (n noRoom) forBase(run *model.Run, s *model.Shard, rules *Rules, now model.Time) bool {
-	return rules != nil && rules.base != nil && n.now(run, s, rules.base, now)
-}
-
-// now reports whether a shard that could start at once surely finds no place. A gate is
-// looked at in any case: it may be past its deadline. So is the first shard of what
-// has waited for long: room may have to be reserved for it.
-func (n noRoom) now(run *model.Run, s *model.Shard, rules *Rules, now model.Time) bool {
-	least, known := n[rules]
-	if !known || s.Weight < least || s.NotBefore > now || s.NodeID != "" {
+		p.Skip = p.end(p.Skip, s)
+	default:
 		return false
 	}
-	if run == nil || run.Cancelling || run.Held || !run.Opened {
-		return false
-	}
-	if s.InWorkspace && run.Workspace != nil { // its node may be lost, or be a draining node, which no other shard has tried
-		return false
-	}
-	return s.Index > 0 || s.Line > model.Aged(now)
+	return true
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,12 +29,14 @@ func BenchmarkPlanPending(b *testing.B) {
 	}{{"tasks", side}, {"tasks with rules", ruled}, {"shards", shards}} {
 		b.Run(c.name, func(b *testing.B) {
 			store := benchStore(b, 3, 2000-279, 279, c.change) // of weight 10, on nodes of capacity 1,000
-			planner, loads := Planner{Rules: NewRuleBook(), Horizon: 5500e6}, NewNodeLoads(store)
+			planner := NewPlanner(PlannerConfig{
+				Store: store, Rules: NewRuleBook(), Horizon: 5500e6,
+				Facts: func() Facts { return Facts{Ready: allReady} }, Now: func(*fsm.View) model.Time { return 2 },
+			})
 			b.ReportAllocs()
 			defer cpuPerOp(b)()
 			for b.Loop() {
-				snapshot := store.Read()
-				p := planner.Plan(store.Watch(), snapshot, NewCluster(snapshot, Facts{Ready: allReady, NodeLoads: loads}, 2))
+				p := planner.Plan()
 				if len(p.Placements) != 21 {
 					b.Fatalf("%d placed", len(p.Placements))
 				}

@@ -16,6 +16,7 @@ func TestContainersGoToNodesWithPodman(t *testing.T) {
 	if p, why := c.Place(request()), c.WhyNot(request()); p != nil || !strings.Contains(why, "no available node can run podman") || !asks(&s.Tasks[0]) {
 		t.Errorf("placed %+v: %s", p, why)
 	}
+	c = regionFarm("", "", "")
 	c.nodes[1].node.Podman = true
 	for range 3 {
 		if p := c.Place(request()); p == nil || p.Node != c.nodes[1].node.ID {

@@ -234,7 +234,7 @@ func TestPreferences(t *testing.T) {
 			c.add(node)
 		}
 		for i, b := range busy {
-			c.nodes[i].take(noon, b, noon)
+			c.book(c.nodes[i], noon, b)
 		}
 		rules := compileRules(&model.JobSpec{Placing: p}, &model.Task{Name: "t"})
 		got := map[string]int{}

@@ -2,6 +2,8 @@ package placement
 
 import (
 	"encoding/binary"
+	"maps"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -11,38 +13,36 @@ const (
 	minRanked = 32
 	// minGroupSize is the least average number of nodes in the rankings of one class.
 	minGroupSize = 8
-	// maxRankings bounds the classes that a snapshot remembers. Beyond it, the snapshot forgets them all.
+	// maxRankings bounds the classes that a Cluster remembers.
 	maxRankings = 64
 )
 
-// requestClass holds everything of a request that filters and scorers read, except With and Avoid. All requests of
-// one class rate a node alike.
+// requestClass holds everything of a request that filters and scorers read, except what concerns only a few nodes: With,
+// Avoid, Start and Line. All requests of one class rate the other nodes alike.
 type requestClass struct {
-	rules      *Rules
-	namespace  string
+	nodes      nodeClass
 	weight     int
-	start      model.Time
 	quarantine *model.Quarantine
-	// task is set if the rules depend on the task's other attempts or on its expected use.
-	task ruleKey
-	// line is set if the room of any node is reserved.
-	line model.Time
+	// task and rules are set if the rules depend on the task's other attempts or on its expected use.
+	task  ruleKey
+	rules *Rules
 }
 
 func (c *Cluster) classOf(r *Request) requestClass {
-	class := requestClass{rules: r.Rules, namespace: r.Job.Namespace, weight: r.Weight, start: r.Start, quarantine: c.quarantineOf(r)}
+	class := requestClass{nodes: r.Rules.class(), weight: r.Weight, quarantine: c.quarantineOf(r)}
 	if r.Rules.counts() || r.Rules.goesByLoad() {
-		class.task = ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task}
-	}
-	if c.reservations {
-		class.line = r.Line
+		class.task, class.rules = r.task(), r.Rules
 	}
 	return class
 }
 
+// lasts reports whether the rating of a node changes only when the node does, so that a ranking can serve later rounds.
+func (class *requestClass) lasts() bool { return class.quarantine == nil && class.rules == nil }
+
 // classRankings holds the rankings of one class of requests. Without spreads there is one. With spreads there is one
 // for each combination of attribute values, because a placement changes the spread score of all those nodes alike.
 type classRankings struct {
+	may *eligible
 	// requests counts the requests of the class so far.
 	requests int
 	groups   []*ranking
@@ -55,10 +55,11 @@ type ranking struct {
 	// tree has the rating of node i at len(may.nodes)+i. Position p holds the better of 2p and 2p+1, so the best is at 1.
 	tree []choice
 	fits int
-	// seen is how much of Cluster.taken the tree reflects.
+	// seen is the position in Cluster.changes that the tree reflects.
 	seen int
-	// preferred are the With and Avoid of the previous request.
-	preferred [2]*candidate
+	// preferred, start and line are the With and Avoid, the Start and the Line of the previous request.
+	preferred   [2]*candidate
+	start, line model.Time
 }
 
 // rankingsFor returns the rankings for a request, or nil if each node has to be rated. The first request of a class
@@ -67,16 +68,18 @@ func (c *Cluster) rankingsFor(may *eligible, r *Request) []*ranking {
 	if len(may.nodes) < minRanked || len(r.Among) > 0 {
 		return nil
 	}
-	class := c.classOf(r)
-	k := c.rankings[class]
-	if k == nil {
-		if c.rankings == nil || len(c.rankings) == maxRankings {
-			c.rankings = map[requestClass]*classRankings{}
-		}
-		k = &classRankings{}
-		c.rankings[class] = k
+	class, rankings := c.classOf(r), c.rankings
+	if !class.lasts() {
+		rankings = c.roundRankings
 	}
-	if k.requests++; k.requests == 2 {
+	k := rankings[class]
+	if k == nil || k.may != may {
+		k = &classRankings{may: may}
+		evictOne(rankings, maxRankings)
+		rankings[class] = k
+	}
+	k.requests++
+	if k.requests == 2 {
 		k.groups = c.groupBySpreads(may, r)
 	}
 	return k.groups
@@ -125,17 +128,30 @@ func (c *Cluster) bestRanked(groups []*ranking, r *Request) (best choice, fits i
 // best brings the ranking up to date for a request, and returns its best node and how many nodes pass the filters.
 func (k *ranking) best(c *Cluster, r *Request) (best choice, fits int) {
 	preferred := [2]*candidate{c.byID[r.With], c.byID[r.Avoid]}
-	if changed := c.taken[k.seen:]; k.tree == nil || len(changed) > len(k.may.nodes)/8 {
+	if affected, known := k.affected(c, r); !known || k.tree == nil || len(affected) > len(k.may.nodes)/8 {
 		k.build(c, r)
 	} else {
-		for _, nodes := range [][]*candidate{changed, k.preferred[:], preferred[:]} {
+		for _, nodes := range [][]*candidate{affected, k.preferred[:], preferred[:]} {
 			for _, n := range nodes {
 				k.update(c, n, r)
 			}
 		}
 	}
-	k.seen, k.preferred = len(c.taken), preferred
+	k.seen, k.preferred, k.start, k.line = c.changes.end(), preferred, r.Start, r.Line
 	return k.tree[1], k.fits
+}
+
+// affected returns the nodes that have changed since the previous request, and those that treat r differently from it.
+func (k *ranking) affected(c *Cluster, r *Request) (nodes []*candidate, known bool) {
+	nodes, known = c.changes.since(k.seen)
+	if r.Start != k.start {
+		nodes = slices.AppendSeq(nodes, maps.Keys(c.bookedAt[k.start]))
+		nodes = slices.AppendSeq(nodes, maps.Keys(c.bookedAt[r.Start]))
+	}
+	if r.Line != k.line {
+		nodes = append(nodes, c.reserved...)
+	}
+	return nodes, known
 }
 
 func (k *ranking) build(c *Cluster, r *Request) {

@@ -37,8 +37,8 @@ func (c *Cluster) distance(n *candidate, h region) time.Duration {
 	if h.name == "" || n.node.Region == h.name {
 		return 0
 	}
-	if c.latency != nil && n.node.Region != "" {
-		if rtt, known := c.latency(h.name, n.node.Region); known {
+	if c.facts.Latency != nil && n.node.Region != "" {
+		if rtt, known := c.facts.Latency(h.name, n.node.Region); known {
 			return max(rtt, 1)
 		}
 	}

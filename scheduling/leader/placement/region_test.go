@@ -17,7 +17,7 @@ func regionFarm(regions ...string) *Cluster {
 	for i, region := range regions {
 		c.add(&model.Node{ID: fmt.Sprintf("n%02d", i), Incarnation: 1, Capacity: 100, Region: region})
 	}
-	c.latency = func(from, to string) (time.Duration, bool) {
+	c.facts.Latency = func(from, to string) (time.Duration, bool) {
 		rtt := map[string]time.Duration{"ab": 5 * time.Millisecond, "ac": 50 * time.Millisecond}[from+to]
 		return rtt, rtt != 0
 	}

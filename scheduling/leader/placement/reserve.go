@@ -21,31 +21,59 @@ const reserveStep = time.Minute
 // At first it is the node that lacks least. That node only gains room while it
 // is reserved, so that another is reserved instead only when it has more. Because what
 // runs there may never end, more nodes are reserved as time goes by.
-func (c *Cluster) reserve(r *Request) {
-	overdue := model.Aged(c.now).Sub(r.Line)
-	if overdue < 0 {
-		return
+//
+// The result is false if nothing would be reserved for requests of the same class that come later in the queue.
+func (c *Cluster) reserve(r *Request) (more bool) {
+	if !c.isOverdue(r) {
+		return false
 	}
-	if c = c.serving(r); !c.poolsFit(r) {
+	class := c.demandOf(r)
+	made := c.reservations[class]
+	switch c = c.serving(r); {
+	case made != nil && (len(made.full) == 0 || made.line == r.Line):
+		return len(made.full) > 0
+	case !c.poolsFit(r):
 		if c.couldRun(r) {
 			c.reservePools(r)
 		}
-		return
+		c.reservations[class] = &reservation{}
+		return false
+	case made == nil:
+		made = &reservation{full: c.fullNodes(r)}
+		c.reservations[class] = made
 	}
-	var full []*candidate
+	made.line = r.Line
+	for left := 1 << min(model.Aged(c.now).Sub(r.Line)/reserveStep, 16); left > 0 && len(made.full) > 0; made.full = made.full[1:] {
+		if n := made.full[0]; unreserved.pass(c, n, r) {
+			n.reserved, c.reserved = &r.Line, append(c.reserved, n)
+			c.alter(n)
+			left--
+		}
+	}
+	return len(made.full) > 0
+}
+
+// reservation records how far the requests of one demandClass have reserved room in a round.
+type reservation struct {
+	// line is that of the latest request. Requests with the same line, such as the shards of a task, share their nodes.
+	line model.Time
+	// full lists the nodes that later requests can still reserve.
+	full []*candidate
+}
+
+// isOverdue reports whether a request has waited so long that no new work comes before it.
+func (c *Cluster) isOverdue(r *Request) bool { return r.Line <= model.Aged(c.now) }
+
+// fullNodes returns the nodes that lack only free capacity for a request, beginning with those that lack least.
+func (c *Cluster) fullNodes(r *Request) (full []*candidate) {
 	for _, n := range c.nodesFor(r) {
 		if n.node.Capacity >= r.Weight && firstRefusal(workFilters, c, n, r) == &workFilters[len(workFilters)-1] {
 			full = append(full, n)
 		}
 	}
-	slices.SortFunc(full, func(a, b *candidate) int {
-		return cmp.Or(cmp.Compare(b.free(r.Start), a.free(r.Start)), strings.Compare(a.node.ID, b.node.ID))
-	})
-	many := 1 << min(overdue/reserveStep, 16)
-	for _, n := range full[:min(many, len(full))] {
-		n.reserved, c.reservations = &r.Line, true
-		c.taken = append(c.taken, n)
-	}
+	// The nodes are in the order of their IDs, which decides ties.
+	slices.SortStableFunc(full, func(a, b *candidate) int { return cmp.Compare(b.free(r.Start), a.free(r.Start)) })
+	return full
 }
 
 // couldRun reports whether what a request lacks of its pools may be all that it lacks.

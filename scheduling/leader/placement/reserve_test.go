@@ -16,10 +16,10 @@ func TestKeepingGrows(t *testing.T) {
 		c := farm(10, 10, 10, 10, 10, 3)
 		c.now = noon
 		for i, n := range c.nodes {
-			n.take(noon, min(i, 2), noon) // the first has most room
+			c.book(n, noon, min(i, 2)) // the first has most room
 		}
 		old := &Request{Weight: 10, Start: noon, Line: model.PlaceInLine(noon.Add(-model.Duration(waited)), 0)}
-		c.nodes[0].take(noon, 1, noon)
+		c.book(c.nodes[0], noon, 1)
 		if c.Place(old) != nil {
 			t.Fatal("there is room")
 		}

@@ -9,17 +9,13 @@ import (
 )
 
 // Rules is what a task asks of the nodes that take it, compiled. nil asks for
-// nothing. It never changes, so that what follows from it and a node alone is
-// found out once for each snapshot.
+// nothing. It never changes.
 type Rules struct {
 	kind jobKind
 	// plain is true if the task asks only for a node that accepts its job.
 	plain bool
-	// terms encodes the constraints and preferences, so that equal rules can be shared. It is empty for plain rules, and
-	// for rules that depend on the task's other attempts or its expected use.
-	terms string
-	// base holds the least demanding rules of the namespace, which admit every node that these rules admit. It may be nil.
-	base        *Rules
+	// terms encodes the constraints and the affinities, so that rules can be compared.
+	terms       string
 	constraints []*match.Rule
 	affinities  []affinity
 	spreads     []model.Spread
@@ -66,10 +62,28 @@ func compileRulesAs(kind jobKind, spec *model.JobSpec, task *model.Task) *Rules 
 		r.spreads = append(r.spreads, p.Spreads...)
 	}
 	r.plain = len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman && !r.byLoad
-	if !r.plain && !r.counts() && !r.byLoad {
-		r.terms = string(model.Marshal([]any{spec.Placing, task.Placing, r.region.name, r.region.required, r.podman}))
+	if len(r.constraints)+len(r.affinities) > 0 {
+		r.terms = string(model.Marshal([]any{spec.Constraints, task.Constraints, spec.Affinities, task.Affinities}))
 	}
 	return r
+}
+
+// nodeClass holds everything of a task's rules that the node filters and the node scorers read. Rules of one class have
+// the same eligible nodes, so the tasks of different jobs share what has been computed about those.
+type nodeClass struct {
+	kind              jobKind
+	terms             string
+	region            region
+	podman, workspace bool
+	minCapacity       int
+}
+
+// class returns the zero class if r is nil.
+func (r *Rules) class() nodeClass {
+	if r == nil {
+		return nodeClass{}
+	}
+	return nodeClass{r.kind, r.terms, r.region, r.podman, r.workspace, r.minCapacity}
 }
 
 // isPlain reports whether the rules have no constraints and no preferences. r may be nil.
@@ -89,16 +103,26 @@ func (r *Rules) compile(c *model.Constraint) *match.Rule {
 // counts reports whether the rules depend on where else the task is.
 func (r *Rules) counts() bool { return r != nil && (r.maxPerNode > 0 || len(r.spreads) > 0) }
 
-// maxCompiled bounds a RuleBook; past it, it starts anew.
+// maxCompiled bounds each cache of a RuleBook.
 const maxCompiled = 20_000
+
+// evictOne removes an arbitrary entry from a cache that has reached its limit. Emptying the cache instead would make a
+// workload that is slightly larger than the limit miss on every lookup.
+func evictOne[K comparable, V any](cache map[K]V, limit int) {
+	if len(cache) < limit {
+		return
+	}
+	for key := range cache {
+		delete(cache, key)
+		return
+	}
+}
 
 // RuleBook keeps the compiled rules of the tasks that come up often. Its methods
 // may be called concurrently.
 type RuleBook struct {
 	mu       sync.Mutex
 	compiled map[bookKey]compiledRules
-	// shared holds one instance of the rules that tasks have in common, so that they also share the caches of a snapshot.
-	shared map[sharedKey]*Rules
 	// narrowed holds the rules of the runs that have a selection of nodes.
 	narrowed map[narrowedKey]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
@@ -110,11 +134,6 @@ type RuleBook struct {
 	kind        jobKind
 	needs       *workspaceNeeds
 	kindContent *model.JobVersion
-}
-
-type sharedKey struct {
-	kind  jobKind
-	terms string
 }
 
 // compiledRules are rules with what they were compiled from: a job that was
@@ -143,29 +162,11 @@ type bookKey struct {
 
 // NewRuleBook returns a book without rules.
 func NewRuleBook() *RuleBook {
-	return &RuleBook{compiled: map[bookKey]compiledRules{}, shared: map[sharedKey]*Rules{}, narrowed: map[narrowedKey]*Rules{}}
-}
-
-// share returns the book's instance of rules that are equal for several tasks, and sets the base of rules that are not plain.
-func (b *RuleBook) share(r *Rules) *Rules {
-	if !r.plain {
-		if r.base = b.share(&Rules{kind: jobKind{r.kind.namespace, model.BaseFormat, r.kind.serversOnly}, plain: true}); r.terms == "" {
-			return r
-		}
-	}
-	key := sharedKey{r.kind, r.terms}
-	if shared := b.shared[key]; shared != nil {
-		return shared
-	}
-	if len(b.shared) >= maxCompiled {
-		clear(b.shared)
-	}
-	b.shared[key] = r
-	return r
+	return &RuleBook{compiled: map[bookKey]compiledRules{}, narrowed: map[narrowedKey]*Rules{}}
 }
 
 // Of returns the rules of a task in one version of its job. Tasks without requirements of their own share the rules of
-// their job, and so the cached results for them. The rules of a task in a workspace suit all tasks in that workspace.
+// their job. The rules of a task in a workspace suit all tasks in that workspace.
 func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string) *Rules {
 	return b.lookUp(v, bookKey{ruleKey: ruleKey{versionKey{job, version}, task}})
 }
@@ -211,16 +212,16 @@ func (b *RuleBook) compile(key bookKey, content *model.JobVersion, spec *model.J
 	if key.opener {
 		kind := b.kind
 		kind.serversOnly = t.DriverKind().ServersOnly
-		return b.share(&Rules{kind: kind, plain: true})
+		return &Rules{kind: kind, plain: true}
 	}
 	if spec.UsesWorkspace(t) || asks(t) || t.Shards.Empty() { // an empty task runs nothing, so the constraints of its job do not apply to it
-		return b.share(rulesOfTask(b.kind, spec, t, b.needs))
+		return rulesOfTask(b.kind, spec, t, b.needs)
 	}
 	key.task = ""
 	if found, known := b.compiled[key]; known && found.from == content {
 		return found.rules
 	}
-	rules := b.share(compileRulesAs(b.kind, spec, t))
+	rules := compileRulesAs(b.kind, spec, t)
 	b.keep(key, compiledRules{content, rules})
 	return rules
 }
@@ -239,8 +240,6 @@ func asks(t *model.Task) bool {
 }
 
 func (b *RuleBook) keep(key bookKey, rules compiledRules) {
-	if len(b.compiled) >= maxCompiled {
-		clear(b.compiled)
-	}
+	evictOne(b.compiled, maxCompiled)
 	b.compiled[key] = rules
 }

@@ -14,7 +14,7 @@ type scorer struct {
 }
 
 // nodeScorers depend on the task's rules and the node alone. They are asked once
-// for each node and each [Rules] of a snapshot, and never where a task has none.
+// for each node and each nodeClass, and never where a task has none.
 var nodeScorers = []scorer{affine}
 
 // workScorers depend on what the nodes hold.

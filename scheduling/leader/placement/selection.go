@@ -35,10 +35,8 @@ func (b *RuleBook) narrow(rules *Rules, selection *model.RunSelection) *Rules {
 	defer b.mu.Unlock()
 	key := narrowedKey{rules, selection}
 	if b.narrowed[key] == nil {
-		if len(b.narrowed) >= maxCompiled {
-			clear(b.narrowed)
-		}
-		b.narrowed[key] = b.share(rules.within(selection))
+		evictOne(b.narrowed, maxCompiled)
+		b.narrowed[key] = rules.within(selection)
 	}
 	return b.narrowed[key]
 }
@@ -49,9 +47,7 @@ func (r *Rules) within(selection *model.RunSelection) *Rules {
 	for _, c := range selection.Constraints() {
 		narrowed.constraints = append(narrowed.constraints, narrowed.compile(&c))
 	}
-	if r.plain || r.terms != "" {
-		narrowed.terms += "selection " + string(model.Marshal(selection))
-	}
+	narrowed.terms += "selection " + string(model.Marshal(selection))
 	return &narrowed
 }
 
@@ -108,7 +104,7 @@ func stepsOf(v *fsm.View, root *model.JobSpec) (steps []step) {
 		job   string
 		bound bool
 	}
-	book, seen := NewRuleBook(), map[call]bool{}
+	seen := map[call]bool{}
 	var visit func(spec *model.JobSpec, bound bool)
 	visit = func(spec *model.JobSpec, bound bool) {
 		kind, needs := kindOf(spec), workspaceNeedsOf(spec)
@@ -116,7 +112,7 @@ func stepsOf(v *fsm.View, root *model.JobSpec) (steps []step) {
 			t := &spec.Tasks[i]
 			staysAtOrigin := bound && t.FollowsCall() && spec.NodeOfCalledStep(t) == ""
 			if (!t.OnlyWaits() || t.CallsPerNode()) && !t.Shards.Empty() && !staysAtOrigin {
-				steps = append(steps, step{spec.Name, t, book.share(rulesOfTask(kind, spec, t, needs))})
+				steps = append(steps, step{spec.Name, t, rulesOfTask(kind, spec, t, needs)})
 			}
 			if !t.CallsJob() {
 				continue
@@ -180,7 +176,7 @@ func suitsAny(steps []step, n *model.Node) bool {
 func limitSteps(steps []step, selection *model.NodeSelection, selected []*model.Node) (*model.RunSelection, error) {
 	result, isSupport, isFeasible := &model.RunSelection{NodeSelection: *selection}, supportIn(steps), map[fitKey]bool{}
 	for _, s := range steps {
-		key := fitKey{s.rules, s.task.Load()}
+		key := fitKey{s.rules.class(), s.task.Load()}
 		if _, known := isFeasible[key]; !known {
 			isFeasible[key] = slices.ContainsFunc(selected, s.suits)
 		}
@@ -223,7 +219,7 @@ func noteUnsuited(result *model.RunSelection, s step, selected []*model.Node) er
 func distinctSteps(steps []step) []step {
 	seen := map[fitKey]bool{}
 	return slices.DeleteFunc(steps, func(s step) bool {
-		key := fitKey{s.rules, s.task.Load()}
+		key := fitKey{s.rules.class(), s.task.Load()}
 		known := seen[key]
 		seen[key] = true
 		return known

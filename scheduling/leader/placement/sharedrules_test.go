@@ -8,24 +8,23 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func TestJobsShareRulesOnlyIfTheyAskTheSame(t *testing.T) {
-	book := NewRuleBook()
-	rulesOf := func(change func(*model.JobSpec)) *Rules {
+func TestJobsShareTheirEligibleNodesOnlyIfTheyAskTheSame(t *testing.T) {
+	rulesOf := func(change func(*model.JobSpec)) nodeClass {
 		spec := model.JobSpec{Namespace: "a", Tasks: []model.Task{{Name: "t"}}}
 		spec.Constraints = []model.Constraint{{Attribute: "label.site", Value: "near"}}
 		change(&spec)
-		return book.share(compileRules(&spec, &spec.Tasks[0]))
+		return compileRules(&spec, &spec.Tasks[0]).class()
 	}
 	first := rulesOf(func(*model.JobSpec) {})
-	if rulesOf(func(s *model.JobSpec) { s.Name = "other" }) != first {
+	if rulesOf(func(s *model.JobSpec) { s.Name, s.Tasks[0].MaxPerNode = "other", 1 }) != first {
 		t.Error("two jobs with the same constraint have separate rules, so each searches all nodes")
 	}
 	for name, change := range map[string]func(*model.JobSpec){
-		"namespace":    func(s *model.JobSpec) { s.Namespace = "b" },
-		"value":        func(s *model.JobSpec) { s.Constraints[0].Value = "far" },
-		"region":       func(s *model.JobSpec) { s.Region = "eu" },
-		"affinity":     func(s *model.JobSpec) { s.Tasks[0].Affinities = []model.Affinity{{Constraint: s.Constraints[0]}} },
-		"max_per_node": func(s *model.JobSpec) { s.Tasks[0].MaxPerNode = 1 },
+		"namespace": func(s *model.JobSpec) { s.Namespace = "b" },
+		"value":     func(s *model.JobSpec) { s.Constraints[0].Value = "far" },
+		"region":    func(s *model.JobSpec) { s.Region = "eu" },
+		"affinity":  func(s *model.JobSpec) { s.Tasks[0].Affinities = []model.Affinity{{Constraint: s.Constraints[0]}} },
+		"driver":    func(s *model.JobSpec) { s.Tasks[0].Driver = model.DriverPodman },
 	} {
 		if rulesOf(change) == first {
 			t.Errorf("a job with another %s has the same rules", name)

@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,9 +16,8 @@ type taskKey struct {
 // taskLoad is where the attempts of a task are: of all its job's runs, so that
 // runs that overlap count as one.
 type taskLoad struct {
-	key    taskKey
-	onNode []int          // by the place of the node in the snapshot
-	held   map[string]int // by the node's ID, whether it is in the snapshot or not
+	key  taskKey
+	held map[string]int // by the node's ID, whether it is in the snapshot or not
 	// spreads are by what is asked: versions of a job may spread over different
 	// attributes, and over different nodes.
 	spreads map[*Rules][]spreadLoad
@@ -44,13 +44,9 @@ func (c *Cluster) countTask(key taskKey) *taskLoad {
 	if l := c.tasks[key]; l != nil {
 		return l
 	}
-	l := &taskLoad{key: key, onNode: make([]int, len(c.nodes)), held: c.attemptsOf(key), spreads: map[*Rules][]spreadLoad{}}
+	l := &taskLoad{key: key, held: map[string]int{}, spreads: map[*Rules][]spreadLoad{}}
+	maps.Copy(l.held, c.held.ofTask[key])
 	c.tasks[key] = l
-	for id, n := range l.held {
-		if cand := c.byID[id]; cand != nil {
-			l.onNode[cand.place] = n
-		}
-	}
 	return l
 }
 
@@ -67,27 +63,6 @@ func (c *Cluster) spreadLoads(r *Request) []spreadLoad {
 	}
 	l.spreads[r.Rules] = spreads
 	return spreads
-}
-
-// attemptsOf counts the attempts of a task that each node holds, ready or not. What
-// waits there for another run does not count: it would keep the shards of that run
-// away, and so wait for ever.
-func (c *Cluster) attemptsOf(key taskKey) map[string]int {
-	held := map[string]int{}
-	if c.view == nil {
-		return held
-	}
-	for run := range c.view.ActiveRuns(key.job) {
-		for s := range c.view.ShardsOfTask(run.ID, key.task) {
-			if !s.State.Held() {
-				continue
-			}
-			if _, counts := loadOf(s, run).start(c.view, c.now); counts {
-				held[s.Current.Node]++
-			}
-		}
-	}
-	return held
 }
 
 // spreadLoad counts by the values that the nodes have which may take the task: a
@@ -140,7 +115,6 @@ func (l *spreadLoad) settle() {
 
 // add notes one attempt more on a node.
 func (l *taskLoad) add(n *candidate) {
-	l.onNode[n.place]++
 	l.held[n.node.ID]++
 	for _, spreads := range l.spreads {
 		for i := range spreads {

@@ -19,6 +19,6 @@ func (c *Cluster) Successor(s *model.Shard, rules *Rules) *fsm.Placement {
 		return nil
 	}
 	best := slices.MaxFunc(servers, func(a, b *candidate) int { return a.free(c.now) - b.free(c.now) })
-	best.take(c.now, s.Weight, c.now)
+	c.book(best, c.now, s.Weight)
 	return &fsm.Placement{AttemptRef: s.Ref(), Node: best.node.ID, Incarnation: best.incarnation}
 }

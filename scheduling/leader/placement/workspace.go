@@ -51,9 +51,6 @@ func compileWorkspaceRules(kind jobKind, spec *model.JobSpec, task *model.Task, 
 	if r.plain && r.minCapacity == 0 {
 		return r
 	}
-	if r.plain || r.terms != "" {
-		r.terms += fmt.Sprint("workspace ", r.minCapacity)
-	}
 	r.plain, r.workspace = false, true
 	return r
 }
@@ -81,7 +78,7 @@ func (c *Cluster) noteWorkspace(r *Request, node string) {
 // serving returns the snapshot in which a request is placed. That is c, unless the request continues in a workspace on
 // a node that is being drained. Such a node takes no other work, so it has a snapshot of its own, with the pools of c.
 func (c *Cluster) serving(r *Request) *Cluster {
-	if !r.finishes || c.byID[r.Only] != nil {
+	if !r.finishes || c.has(r.Only) {
 		return c
 	}
 	if own := c.draining[r.Only]; own != nil {
@@ -91,13 +88,14 @@ func (c *Cluster) serving(r *Request) *Cluster {
 	if n == nil || !n.FinishesWorkspaces(c.now) {
 		return c
 	}
-	if incarnation, ok := c.facts.Ready(n.ID); !ok || incarnation != n.Incarnation {
+	if !c.facts.isReady(n) {
 		return c
 	}
 	own := emptyCluster(c.view, c.now)
-	own.pools = c.pools
-	own.add(n)
-	own.readLoads(c.facts)
+	own.facts, own.held, own.pools, own.reservations = c.facts, c.held, c.pools, c.reservations
+	cand := own.add(n)
+	own.load(cand)
+	own.setCondition(cand, c.facts.conditionOf(n))
 	if c.draining == nil {
 		c.draining = map[string]*Cluster{}
 	}
@@ -123,7 +121,7 @@ func (c *Cluster) workspaceLost(run *model.Run, s *model.Shard, rules *Rules) st
 		why = "is not the node for which the run was called"
 	case !mayEverTake(n, rules, s.Weight):
 		why = "does not meet the requirements of the run's tasks: " + whyNever(n, rules, s.Weight)
-	case c.byID[n.ID] != nil, c.view.BindingRule(run).WaitsForAbsent():
+	case c.has(n.ID), c.view.BindingRule(run).WaitsForAbsent():
 		return ""
 	case n.Status.Drains() && !n.FinishesWorkspaces(c.now):
 		why = "was drained, and the deadline of the drain has passed"

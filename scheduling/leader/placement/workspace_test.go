@@ -29,11 +29,6 @@ func (s *site) succeed(p fsm.Placement) {
 	s.end(p, fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 }
 
-func (s *site) plan(facts Facts) *Plan {
-	v := s.Store.Read()
-	return (&Planner{Rules: NewRuleBook()}).Plan(v, v, NewCluster(v, facts, s.now))
-}
-
 // afterFirst starts a run, lets its first task succeed, and returns the run and the node of its workspace.
 func (s *site) afterFirst() (run, node string) {
 	run = s.start("j")
@@ -150,7 +145,7 @@ func TestAShardStopsWaitingForALostWorkspace(t *testing.T) {
 		facts := s.facts()
 		tc.event(s, &facts)
 		plan := s.plan(facts)
-		if stranded := len(plan.Orphaned["its workspace is on node a, which "+tc.want]); len(plan.Placements) > 0 || (stranded == 3) != (tc.want != "") || plan.Waiting != (tc.want == "") {
+		if stranded := len(plan.Orphaned["its workspace is on node a, which "+tc.want]); len(plan.Placements) > 0 || (stranded == 3) != (tc.want != "") || (plan.Wake != 0) != (tc.want == "") {
 			t.Errorf("%s: plan %+v", name, plan)
 		}
 		if v := s.Store.Read(); tc.want == "" {
