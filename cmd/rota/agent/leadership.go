@@ -109,7 +109,7 @@ func (a *Agent) runTerm(ctx context.Context, epoch uint64, isNew bool, replaced 
 	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
 	leader := leader.NewLeader(leader.Config{
-		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing,
+		Store: a.store, Proposer: a.proposer, ProposeBefore: a.proposer.ProposeBefore, Clock: a.clock, Leases: a.leases, Timing: a.timing,
 		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader,
 		RefusedConnection: a.peers.RefusedConnection,
 		Gossip:            a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,

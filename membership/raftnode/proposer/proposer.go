@@ -55,6 +55,8 @@ type proposal struct {
 	// done receives exactly one outcome. It has a buffer of one, so sending never blocks, even if the caller has given
 	// up.
 	done chan outcome
+	// next is a proposal that must follow this one in the same batch, or nil. Nobody waits for its outcome.
+	next *proposal
 }
 
 type outcome struct {
@@ -81,7 +83,21 @@ func New(
 //   - After model.ErrUnknownFate, it may have been committed, or may still be committed later.
 //   - Any other error is a refusal, and the command has changed nothing.
 func (p *Proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
-	value, index, err := p.propose(ctx, op, command)
+	return p.proposeWith(ctx, op, command, nil)
+}
+
+// ProposeBefore is like Propose, but writes a second command after the first, so that both cost one log entry. The second
+// command is applied even if the first is refused, and its result is discarded.
+func (p *Proposer) ProposeBefore(ctx context.Context, op model.Opcode, command any, nextOp model.Opcode, next any) (any, uint64, error) {
+	entry, err := p.encode(nil, nextOp, next)
+	if err != nil {
+		return nil, 0, err
+	}
+	return p.proposeWith(ctx, op, command, &proposal{ctx: ctx, entry: entry, done: make(chan outcome, 1)})
+}
+
+func (p *Proposer) proposeWith(ctx context.Context, op model.Opcode, command any, next *proposal) (any, uint64, error) {
+	value, index, err := p.propose(ctx, op, command, next)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = fmt.Errorf("the cluster did not respond in time: %w", err)
 	}
@@ -99,12 +115,12 @@ func (p *Proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 	return result.Value, index, result.Err
 }
 
-func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
+func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any, next *proposal) (any, uint64, error) {
 	entry, err := p.encode(p.caller(ctx), op, command)
 	if err != nil {
 		return nil, 0, err
 	}
-	prop := &proposal{ctx: ctx, entry: entry, client: p.caller(ctx) != nil, done: make(chan outcome, 1)}
+	prop := &proposal{ctx: ctx, entry: entry, client: p.caller(ctx) != nil, done: make(chan outcome, 1), next: next}
 	queue := p.queue
 	if op == model.OpClaimAttempts {
 		queue = p.urgent
@@ -228,6 +244,9 @@ func (b *batch) add(prop *proposal) {
 	b.bytes += len(prop.entry)
 	if prop.client {
 		b.clients++
+	}
+	if prop.next != nil {
+		b.add(prop.next)
 	}
 }
 

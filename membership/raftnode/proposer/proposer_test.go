@@ -446,3 +446,21 @@ func TestAClaimOvertakesQueuedCommands(t *testing.T) {
 		}
 	})
 }
+
+func TestProposeBeforeWritesBothCommandsInOneEntry(t *testing.T) {
+	onBench(t, func(t *testing.T, b *bench) {
+		result := make(chan error, 1)
+		go func() {
+			_, _, err := b.ProposeBefore(t.Context(), model.OpCancelRun, fsm.CancelRun{ID: "none"},
+				model.OpRegisterNode, fsm.RegisterNode{Node: model.Node{ID: "n1", Name: "n1"}})
+			result <- err
+		}()
+		b.release <- nil
+		if err := <-result; !errors.Is(err, model.ErrNotFound) {
+			t.Errorf("got %v, want the refusal of the first command", err)
+		}
+		if b.written() != 1 || b.store.Read().Node("n1") == nil {
+			t.Errorf("%d entries, want one that has the second command too", b.written())
+		}
+	})
+}

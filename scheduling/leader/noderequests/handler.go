@@ -79,13 +79,21 @@ func (h *Handler) Report(ctx context.Context, batch fsm.ReportAttempts) error {
 	}
 	h.BeforeReport()
 	for {
-		value, _, err := h.Proposer.Propose(ctx, model.OpReportAttempts, batch)
+		value, err := h.commitReports(ctx, batch)
 		// The node would send the reports that did not fit into the entry again, but only after a pause.
 		batch.Reports = batch.Reports[fsm.ItemsApplied(value, len(batch.Reports)):]
 		if len(batch.Reports) == 0 {
 			return err
 		}
 	}
+}
+
+func (h *Handler) commitReports(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
+	if term := h.Term(); term != nil {
+		return term.CommitReports(ctx, batch)
+	}
+	value, _, err := h.Proposer.Propose(ctx, model.OpReportAttempts, batch)
+	return value, err
 }
 
 // Drain keeps new work off an incarnation of a node that is about to stop. It does not change a node that an operator
