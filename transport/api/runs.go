@@ -65,7 +65,7 @@ func (c *Client) FindRuns(ctx context.Context, f RunQuery, page Page, opt Read) 
 // Run returns a run with its tasks, given its ID or a unique prefix of at least six characters. It also returns the log
 // index of the response; pass that as Read.After to wait for the next change.
 func (c *Client) Run(ctx context.Context, id string, opt Read) (Run, uint64, error) {
-	return read[Run](ctx, c, runPath(id), url.Values{}, opt)
+	return c.RunPart(ctx, id, RunPart{}, opt)
 }
 
 // CancelRun requests the cancellation of a run. Its processes may still be stopping when the call returns.

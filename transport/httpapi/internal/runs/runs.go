@@ -23,7 +23,8 @@ import (
 func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 	brief, badBrief := decode.FlagOf(r.URL.Query(), "brief")
 	noOutput, badOutput := decode.FlagOf(r.URL.Query(), "no_output")
-	if err := cmp.Or(badBrief, badOutput); err != nil {
+	part, badPart := runPartOf(r.URL.Query())
+	if err := cmp.Or(badBrief, badOutput, badPart); err != nil {
 		return nil, err
 	}
 	found, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
@@ -43,7 +44,12 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 		if run == nil {
 			return pipeline.Reply{}, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
 		}
-		row, newest := runOf(v.Watch, v.Now, run, brief)
+		if part.UntilEnd && !run.State.Ended() {
+			row := headOf(v.Now, run)
+			row.Partial = true
+			return pipeline.Reply{Body: row, Dated: true}, nil // without Newest, no change ends a wait
+		}
+		row, newest := runOf(v.Watch, v.Now, run, brief, &part)
 		a.explain(v.Now, &row)
 		a.describeApprovals(r, v.Now, &row)
 		a.addProgress(r.Context(), &row)
@@ -139,7 +145,7 @@ func headOf(v *fsm.View, run *model.Run) api.Run {
 // runOf gathers a run with its tasks and shards, and the index of its newest
 // change. What changes with the run is read from watch, the rest from now. A
 // brief one has no shards, and is as new as its run alone.
-func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
+func runOf(watch, now *fsm.View, run *model.Run, brief bool, part *api.RunPart) (api.Run, uint64) {
 	row := headOf(now, run)
 	newest := run.ModifyIndex
 	shards := map[string][]api.Shard{}
@@ -189,8 +195,11 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 		}
 	}
 	if !brief {
-		explainTasks(now, &row)
 		nameNodesWithoutShard(now, run, row.Tasks)
+	}
+	narrow(&row, part)
+	if !brief {
+		explainTasks(now, &row)
 	}
 	return row, newest
 }

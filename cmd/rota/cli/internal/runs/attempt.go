@@ -86,5 +86,10 @@ func hasOutput(task *api.Task, a *model.Attempt) bool {
 
 // hasSeveralParts reports whether the output of a run has more than one part.
 func hasSeveralParts(run *api.Run) bool {
-	return len(run.Tasks) > 1 || (len(run.Tasks) == 1 && max(len(run.Tasks[0].Items), run.Tasks[0].Shards) > 1)
+	return hasSeveralTasks(run) || (len(run.Tasks) == 1 && max(len(run.Tasks[0].Items), run.Tasks[0].Shards) > 1)
+}
+
+// hasSeveralTasks reports whether a run has more than one task, including those that a partial response omits.
+func hasSeveralTasks(run *api.Run) bool {
+	return len(run.Tasks) > 1 || run.Partial && run.TasksTotal > 1
 }

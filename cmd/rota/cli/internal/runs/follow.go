@@ -9,7 +9,6 @@ import (
 	"io"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
@@ -19,56 +18,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
-
-// Bounds of waiting for a run.
-const (
-	// blockFor is how long one read waits for news.
-	blockFor = 30 * time.Second
-	// restartGrace is how long a command waits for an agent that may only be restarting. After that, a command that
-	// follows a run says what it waits for, and any other command gives up.
-	restartGrace = 2 * time.Second
-)
-
-// readRun reads a run once there is something newer than read.After, or read.Wait has passed. While the agent cannot be
-// reached it tries again, up to app.RetryTimeout.
-func readRun(ctx context.Context, client *api.Client, id string, read api.Read) (api.Run, uint64, error) {
-	deadline := time.Now().Add(app.RetryTimeout)
-	for {
-		run, index, err := client.Run(ctx, id, read)
-		if err == nil && index <= read.After && !run.State.Ended() && !tick.Sleep(ctx, app.PollInterval) {
-			err = ctx.Err()
-		}
-		if read.After > 0 && api.ErrorCode(err) == api.CodeNotFound {
-			return run, index, runIsGone(id)
-		}
-		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
-			return run, index, err
-		}
-		if !tick.Sleep(ctx, app.PollInterval) {
-			return run, index, ctx.Err()
-		}
-	}
-}
-
-func runIsGone(id string) error {
-	return &api.StatusError{Code: api.CodeNotFound, Message: fmt.Sprintf("run %s no longer exists: its job was deleted, or it was removed from the history", id)}
-}
-
-// waitRun returns the run once it has ended.
-func waitRun(ctx context.Context, client *api.Client, id string) (api.Run, error) {
-	var after uint64
-	for {
-		run, index, err := readRun(ctx, client, id, api.Read{After: after, Wait: blockFor, Brief: true})
-		if err != nil {
-			return run, err
-		}
-		if run.State.Ended() {
-			run, _, err = readRun(ctx, client, id, api.Read{Wait: blockFor})
-			return run, err
-		}
-		after = index
-	}
-}
 
 // follower prints the output of a run's attempts, one after the other, as they
 // write it. What runs at the same time follows after: it is all kept. Only the hosts of a per_node task share a turn.
@@ -89,8 +38,6 @@ type follower struct {
 	depth int
 	// ofHost is set if a hostPrinter labels everything that the follower writes.
 	ofHost bool
-	// latest is the run that a hostPrinter has read last. Its streams use that instead of reading the run again.
-	latest *atomic.Pointer[api.Run]
 	// printCalled prints a called run that is not followed.
 	printCalled func(context.Context, *follower, *api.Run) error
 	// want chooses the attempts; nil means all.
@@ -125,7 +72,7 @@ var errIncomplete = errors.New("the output is not complete")
 // reset prepares the follower for a run of which it has printed nothing.
 func (f *follower) reset() {
 	f.shown, f.announced, f.explained = map[model.AttemptRef]bool{}, map[model.AttemptRef]bool{}, map[taskTry][]string{}
-	f.questioned, f.latest = map[model.AttemptRef]bool{}, cmp.Or(f.latest, new(atomic.Pointer[api.Run]))
+	f.questioned = map[model.AttemptRef]bool{}
 }
 
 // follow prints until the run has ended, and returns it.
@@ -137,30 +84,30 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 // followFurther is like follow, but omits the attempts that have already been printed.
 func (f *follower) followFurther(ctx context.Context, id string) (api.Run, error) {
 	start := followStart{query: f.query, began: f.now()}
-	read := api.Read{Wait: blockFor}
+	changes, wait := runChanges{client: f.client, id: id, task: f.task}, blockFor
 	for {
-		run, index, err := readRun(ctx, f.client, id, read)
+		run, err := changes.next(ctx, wait)
 		if err != nil {
 			return run, err
 		}
 		shownBefore := len(f.shown)
-		if err := f.printNew(ctx, &run, index, &start); err != nil {
+		if err := f.printNew(ctx, &run, changes, &start); err != nil {
 			return run, err
 		}
 		f.noteProgress(&run)
 		if run.State.Ended() {
 			return run, nil
 		}
-		if read.After = index; len(f.shown) > shownBefore { // the run may have changed while output was printed
-			f.blocked, read.Wait = blockedSince{}, blockedFor
+		if len(f.shown) > shownBefore { // the run may have changed while output was printed
+			f.blocked, wait = blockedSince{}, blockedFor
 		} else {
-			read.Wait = f.noteBlocked(&run)
+			wait = f.noteBlocked(&run)
 		}
 	}
 }
 
-// printNew follows the attempts of a run that have not been printed. The run was read at the given index.
-func (f *follower) printNew(ctx context.Context, run *api.Run, index uint64, start *followStart) (err error) {
+// printNew follows the attempts of a run that have not been printed. The run is the latest of changes.
+func (f *follower) printNew(ctx context.Context, run *api.Run, changes runChanges, start *followStart) (err error) {
 	attempts := f.attemptsOf(run)
 	start.see(attempts)
 	for i := 0; i < len(attempts) && err == nil; i++ {
@@ -168,7 +115,7 @@ func (f *follower) printNew(ctx context.Context, run *api.Run, index uint64, sta
 		case !f.isNew(a):
 		case f.labels(a):
 			f.printTaskHeader(run, a)
-			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.follow(ctx, run, index, a.ref.Task, start) })
+			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.follow(ctx, run, changes, a.ref.Task, start) })
 		default:
 			f.shown[a.ref] = true
 			if i > 0 {
@@ -214,7 +161,7 @@ func (f *follower) needsHeader(severalParts bool) bool {
 
 // printTaskHeader prints the title of the per_node task of an attempt, if other output could be mistaken for its own.
 func (f *follower) printTaskHeader(run *api.Run, a attempt) {
-	if f.needsHeader(len(run.Tasks) > 1 && f.task == "") {
+	if f.needsHeader(hasSeveralTasks(run) && f.task == "") {
 		fmt.Fprintf(f.out, "==> %s <==\n", a.prefix+a.ref.Task) // the next write reports an error
 	}
 }
@@ -283,7 +230,7 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 	if f.ofHost && a.hasAll && !isOneStream(q.Stream) && q.Tail == 0 && q.Lines == 0 && q.Since == "" {
 		return f.copy(out, bytes.NewReader(a.output))
 	}
-	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable, latest: f.latest}
+	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
 	if q.Follow && !a.ended {
 		var stop func()
 		ctx, stop = watch.start(ctx)

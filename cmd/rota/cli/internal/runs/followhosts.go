@@ -8,7 +8,6 @@ import (
 	"io"
 	"slices"
 	"sync"
-	"time"
 	"unicode/utf8"
 
 	"golang.org/x/sync/errgroup"
@@ -17,15 +16,12 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
 	// maxLiveHosts is how many running attempts are streamed at once, and maxEndedHosts how many ended ones are read.
 	maxLiveHosts  = 16
 	maxEndedHosts = 8
-	// pausePerShard spaces out the reads of a run, because each response has all of its shards.
-	pausePerShard = 100 * time.Microsecond
 	// maxHostLine is the length at which a line is broken, in bytes.
 	maxHostLine = 1 << 20
 )
@@ -56,7 +52,6 @@ func (f *follower) printHosts(ctx context.Context, feed func(context.Context, *h
 	var mu sync.Mutex
 	f.screen, f.out, f.notes = cmp.Or(f.screen, out), lockedWriter{&mu, out}, lockedWriter{&mu, notes}
 	defer func() { f.out, f.notes = out, notes }()
-	defer f.latest.Store(nil)
 	group, ctx := errgroup.WithContext(ctx)
 	p := &hostPrinter{f: f, group: group, live: semaphore.NewWeighted(maxLiveHosts), ended: semaphore.NewWeighted(maxEndedHosts), hosts: map[string]*host{}}
 	group.Go(func() error { return feed(ctx, p) })
@@ -68,7 +63,7 @@ func (f *follower) printHosts(ctx context.Context, feed func(context.Context, *h
 }
 
 // follow prints the attempts of a task until it has ended, or the run has.
-func (p *hostPrinter) follow(ctx context.Context, run *api.Run, index uint64, task string, start *followStart) error {
+func (p *hostPrinter) follow(ctx context.Context, run *api.Run, changes runChanges, task string, start *followStart) error {
 	f, began := p.f, p.f.now()
 	noteWaiting := sync.OnceFunc(func() {
 		fmt.Fprintf(f.notes, "The output of %d hosts is printed as it is written. That of the others follows, at the latest when they end.\n", maxLiveHosts)
@@ -76,9 +71,8 @@ func (p *hostPrinter) follow(ctx context.Context, run *api.Run, index uint64, ta
 	for {
 		i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return t.Name == task })
 		if i < 0 {
-			return nil // an update of the run has removed the task
+			return nil // it has ended without a change of its shards, or an update of the run has removed it
 		}
-		f.latest.Store(run)
 		isOver := run.State.Ended() || run.Tasks[i].State.Ended()
 		attempts := slices.DeleteFunc(f.attemptsOf(run), func(a attempt) bool { return a.ref.Task != task })
 		p.fit(attempts)
@@ -103,14 +97,11 @@ func (p *hostPrinter) follow(ctx context.Context, run *api.Run, index uint64, ta
 		}
 		f.noteProgress(run)
 		f.noteBlocked(run)
-		if !tick.Sleep(ctx, time.Duration(len(run.Tasks[i].Items))*pausePerShard) {
-			return ctx.Err()
-		}
-		next, after, err := readRun(ctx, f.client, run.ID, api.Read{After: index, Wait: blockedFor})
+		next, err := changes.next(ctx, blockedFor)
 		if err != nil {
 			return err
 		}
-		run, index = &next, after
+		run = &next
 	}
 }
 
@@ -163,7 +154,7 @@ func (p *hostPrinter) print(ctx context.Context, a attempt, inTurn bool, q api.L
 
 // forHost returns a follower that may run concurrently with f. The caller sets its writers.
 func (f *follower) forHost() *follower {
-	h := &follower{client: f.client, screen: f.screen, raw: f.raw, standalone: f.standalone, quiet: f.quiet, now: f.now, printCalled: f.printCalled, latest: f.latest, ofHost: true}
+	h := &follower{client: f.client, screen: f.screen, raw: f.raw, standalone: f.standalone, quiet: f.quiet, now: f.now, printCalled: f.printCalled, ofHost: true}
 	h.reset()
 	return h
 }

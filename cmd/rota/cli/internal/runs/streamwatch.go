@@ -39,8 +39,6 @@ type streamWatch struct {
 	ref             model.AttemptRef
 	query           api.LogQuery
 	noteUnreachable func()
-	// latest may hold a recent state of the run, which saves a request.
-	latest *atomic.Pointer[api.Run]
 	// waitingSince is when the current wait for output began. It is nil while output is being written, so that a
 	// slow consumer such as a pager does not count as silence.
 	waitingSince atomic.Pointer[time.Time]
@@ -114,17 +112,13 @@ func (w *streamWatch) nodeUnreachable(ctx context.Context) bool {
 // attempt was lost, and that its shard has ended or a replacement has started. Until then its node may still return
 // with a result that counts.
 func (w *streamWatch) readAttempt(ctx context.Context) (state *model.Attempt, givenUp bool) {
-	run := w.latest.Load()
-	if run == nil || run.ID != w.ref.RunID {
-		ctx, cancel := context.WithTimeout(ctx, readRunEvery)
-		defer cancel()
-		read, _, err := w.client.Run(ctx, w.ref.RunID, api.Read{})
-		if err != nil {
-			return nil, false
-		}
-		run = &read
+	ctx, cancel := context.WithTimeout(ctx, readRunEvery)
+	defer cancel()
+	run, _, err := w.client.RunPart(ctx, w.ref.RunID, api.RunPart{Task: w.ref.Task, Shard: &w.ref.Shard}, api.Read{})
+	if err != nil {
+		return nil, false
 	}
-	for _, shard := range shardsOf(run) {
+	for _, shard := range shardsOf(&run) {
 		if ref := shard.Ref(); ref.Task != w.ref.Task || ref.Shard != w.ref.Shard {
 			continue
 		}

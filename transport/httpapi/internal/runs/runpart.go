@@ -1,0 +1,76 @@
+package runs
+
+import (
+	"cmp"
+	"math"
+	"net/url"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+)
+
+// runPartOf reads the parameters that select a part of a run.
+func runPartOf(q url.Values) (api.RunPart, error) {
+	shard, badShard := decode.NumberOf(q, "shard", -1, math.MaxInt32)
+	since, badSince := decode.NumberOf(q, "changed_since", 0, math.MaxInt64)
+	untilEnd, badEnd := decode.FlagOf(q, "until_end")
+	part := api.RunPart{Task: input.Name(q.Get("task")), ChangedSince: uint64(since), UntilEnd: untilEnd}
+	if shard >= 0 {
+		part.Shard = new(int(shard))
+	}
+	return part, cmp.Or(badShard, badSince, badEnd)
+}
+
+// narrow removes from a run what is not in the part, and marks the run as partial if there was anything to remove.
+func narrow(run *api.Run, part *api.RunPart) {
+	before := countRows(run)
+	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool { return part.Task != "" && t.Name != part.Task })
+	if part.Shard != nil {
+		keepShards(run, func(s *api.Shard) bool { return s.Index == *part.Shard })
+	}
+	if part.ChangedSince != 0 && !run.State.Ended() {
+		keepChanges(run, part)
+	}
+	run.Partial = countRows(run) < before
+}
+
+// countRows returns the number of tasks and shards that a run lists.
+func countRows(run *api.Run) int {
+	rows := len(run.Tasks)
+	for i := range run.Tasks {
+		rows += len(run.Tasks[i].Items)
+	}
+	return rows
+}
+
+// keepShards calls keep for each shard in order, and removes the shard if it returns false.
+func keepShards(run *api.Run, keep func(*api.Shard) bool) {
+	for t := range run.Tasks {
+		task := &run.Tasks[t]
+		kept := task.Items[:0]
+		for i := range task.Items {
+			if keep(&task.Items[i]) {
+				kept = append(kept, task.Items[i])
+			}
+		}
+		task.Items = kept
+	}
+}
+
+// keepChanges implements [api.RunPart.ChangedSince]. It keeps the shards that will be explained, because the reason for a
+// wait can change while the shard does not.
+func keepChanges(run *api.Run, part *api.RunPart) {
+	active := 0
+	keepShards(run, func(s *api.Shard) bool {
+		if !s.State.Ended() {
+			active++
+		}
+		return s.ModifyIndex > part.ChangedSince || s.State == model.ShardRunning || !s.State.Ended() && active <= maxExplained
+	})
+	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool {
+		return len(t.Items) == 0 && t.Name != part.Task && (t.State == model.TaskWaiting || t.State.Ended())
+	})
+}
