@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"os"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -39,7 +38,7 @@ type attempt struct {
 	log      *slog.Logger
 	out      *output
 	pipes    []*pipe
-	chatty   *atomic.Int32 // the Manager's
+	turn     overLimitTurn // the Manager's
 	orphan   *orphans
 	group    *cgroup.Group // nil: none on this host
 	limits   cgroup.Limits

@@ -111,8 +111,8 @@
 // With PackOutput, the segments and marks of both streams are records in a single file until they exceed 32 KiB, so
 // that a short attempt creates one file and no directory.
 //
-// Once a stream has exceeded the limit, it is copied at no more than 64 MiB/s, and all such streams together at no more
-// than 128 MiB/s. A program that writes faster blocks on its own pipe, without affecting other programs. If a file
+// The streams of attempts that have exceeded their limit are copied one at a time, so that together they take at most one
+// core. A program that writes faster blocks on its own pipe, without affecting programs within their limits. If a file
 // cannot be written, the program continues, the tail of its output is still kept, and the result explains why the
 // output is incomplete.
 //

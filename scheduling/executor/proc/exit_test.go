@@ -111,7 +111,7 @@ func TestAnEndThatCannotBeTaken(t *testing.T) {
 
 // A pipe shows output that is not copied yet: it is stored by a goroutine that may wait.
 func TestPrinted(t *testing.T) {
-	p, err := newPipe(nil, &streamFiles{name: "stdout"})
+	p, err := newPipe(nil, &streamFiles{name: "stdout"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -81,7 +80,7 @@ type Manager struct {
 	oomProtected bool                   // this process, when memory runs out
 	nss          *nss
 
-	chatty  atomic.Int32   // output streams past their limit
+	turn    overLimitTurn
 	room    *room          // for output
 	running sync.WaitGroup // attempts between admit and their end
 	rearm   chan struct{}  // contact has become something to watch
@@ -112,7 +111,7 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 		rearm: make(chan struct{}, 1), quit: make(chan struct{}),
 		room:       &room{path: o.OutputRoot},
 		preflights: preflights{waiting: make(map[lookup][]*launch), running: make(chan struct{}, maxPreflights)},
-		touch:      touchProgram, nss: newNSS(),
+		touch:      touchProgram, nss: newNSS(), turn: make(overLimitTurn, 1),
 		attempts: make(map[string]*attempt), instance: rand.Text(), hasInit: o.HasInit,
 		killTimeout: cmp.Or(o.killTimeout, cgroup.KillTimeout),
 	}

@@ -4,22 +4,16 @@ import (
 	"fmt"
 	"os"
 	"sync"
-	"sync/atomic"
-	"time"
 
 	"golang.org/x/sys/unix"
 )
 
-const (
-	copyBytes = 64 << 10 // a pipe's default size
-	// overLimitRate is how many bytes a second are taken from a stream whose
-	// attempt has printed more than its limit, overLimitTotal from all of them
-	// together: copying what will not be kept must not take a core.
-	overLimitRate  = 64 << 20
-	overLimitTotal = 128 << 20
-	// overLimitPause is the least worth sleeping for.
-	overLimitPause = time.Millisecond
-)
+// copyBytes is the default size of a pipe.
+const copyBytes = 64 << 10
+
+// overLimitTurn is held while a stream is copied whose attempt has exceeded its output limit. However many programs
+// print without end, copying their output thus takes at most one core.
+type overLimitTurn chan struct{}
 
 // copyBuffers are held only while there is something to copy, so that a
 // thousand silent programs hold none.
@@ -34,7 +28,7 @@ type pipe struct {
 	w      int // the program's end
 	to     *output
 	stream *streamFiles
-	chatty *atomic.Int32 // how many streams are past their limit
+	turn   overLimitTurn
 
 	watch *watch
 	key   uint64
@@ -47,12 +41,12 @@ type pipe struct {
 	done     chan struct{} // closed when the copying has ended
 }
 
-func newPipe(to *output, stream *streamFiles) (*pipe, error) {
+func newPipe(to *output, stream *streamFiles, turn overLimitTurn) (*pipe, error) {
 	var fds [2]int
 	if err := unix.Pipe2(fds[:], unix.O_CLOEXEC); err != nil {
 		return nil, fmt.Errorf("pipe for %s: %w", stream.name, err)
 	}
-	return &pipe{fd: fds[0], w: fds[1], to: to, stream: stream, chatty: new(atomic.Int32)}, nil
+	return &pipe{fd: fds[0], w: fds[1], to: to, stream: stream, turn: turn}, nil
 }
 
 // close lets go of both ends.
@@ -105,19 +99,20 @@ func (p *pipe) copy() {
 	if err != nil {
 		return // not reached: only a closed file has none
 	}
-	var owed time.Duration
-	var counted bool
-	defer func() {
-		if counted {
-			p.chatty.Add(-1)
-		}
-	}()
+	over := false
 	for {
 		var n int
-		var over bool
 		err := raw.Read(func(fd uintptr) bool {
-			var again bool
-			n, over, again = p.chunk(int(fd))
+			if over {
+				select {
+				case p.turn <- struct{}{}:
+					defer func() { <-p.turn }()
+				case <-p.finished: // the end of an attempt must not wait for another attempt
+				}
+			}
+			var again, exceeded bool
+			n, exceeded, again = p.chunk(int(fd))
+			over = over || exceeded
 			return !again
 		})
 		if err != nil { // the deadline that finish sets
@@ -126,14 +121,6 @@ func (p *pipe) copy() {
 		}
 		if n <= 0 {
 			return
-		}
-		if over {
-			if !counted {
-				counted = true
-				p.chatty.Add(1)
-			}
-			rate := min(overLimitRate, overLimitTotal/time.Duration(p.chatty.Load()))
-			owed = p.pause(owed + time.Duration(n)*time.Second/rate)
 		}
 	}
 }
@@ -155,20 +142,6 @@ func (p *pipe) chunk(fd int) (n int, over, again bool) {
 			return n, p.to.write(p.stream, buf[:n]), false
 		}
 	}
-}
-
-// pause makes a stream past its limit wait; it returns what is still owed.
-func (p *pipe) pause(owed time.Duration) time.Duration {
-	if owed < overLimitPause {
-		return owed
-	}
-	t := time.NewTimer(owed)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-p.finished:
-	}
-	return 0
 }
 
 // drain takes what the pipe holds and no more: a daemon that escaped may still

@@ -2,6 +2,7 @@ package proc
 
 import (
 	"os"
+	"strings"
 	"testing"
 )
 
@@ -22,5 +23,36 @@ func TestOutputThatTheWatchHasNotSeen(t *testing.T) {
 	<-held
 	if got := h.run(shell("a", "echo hello")); string(got.Tail) != "hello\n" {
 		t.Errorf("result %+v", got)
+	}
+}
+
+func TestOnlyOutputBeyondTheLimitWaitsForItsTurn(t *testing.T) {
+	const limit = 1 << 20
+	h := newHarness(t, Options{})
+	h.turn <- struct{}{}
+	h.start(StartRequest{ID: "endless", Argv: []string{"yes"}, OutputDir: t.TempDir(), OutputLimit: limit})
+	eventually(t, "the limit is exceeded", func() bool {
+		activity, _ := h.Activity(ctx, "endless")
+		return activity.Printed > limit
+	})
+	if got := h.run(shell("within", "head -c 5000000 /dev/zero")); got.OutputBytes != 5_000_000 {
+		t.Errorf("an attempt within its limit has printed %d bytes", got.OutputBytes)
+	}
+	if err := h.Kill(ctx, "endless", ReasonCancelled); err != nil {
+		t.Fatal(err)
+	}
+	if got := h.result(); got.OutputBytes > 3*limit {
+		t.Errorf("%d bytes were copied without a turn", got.OutputBytes)
+	}
+}
+
+func TestOutputBeyondTheLimitIsMaskedAndKeepsItsEnd(t *testing.T) {
+	h := newHarness(t, Options{})
+	req := shell("a", "yes 'the key is hunter22' | head -n 1000000; echo last")
+	req.OutputDir, req.OutputLimit, req.Secrets = t.TempDir(), 1<<20, []string{"hunter22"}
+	tail := string(h.run(req).Tail)
+	kept := readAll(t, req.OutputDir, Stdout)
+	if len(kept) < 7<<17 || strings.Contains(kept, "hunter22") || !strings.HasSuffix(kept, tail) || !strings.HasSuffix(tail, "\nlast\n") {
+		t.Errorf("%d bytes are kept, and the tail is %q", len(kept), tail)
 	}
 }

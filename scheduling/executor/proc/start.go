@@ -49,7 +49,7 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	a := &attempt{
 		id: req.ID, state: Starting, grace: req.Grace, dir: req.OutputDir,
 		fenced: req.ContactBase != 0, stopAfter: stopAfter, orphan: m.orphans,
-		log: m.log, chatty: &m.chatty, container: req.Container != nil, killTimeout: m.killTimeout,
+		log: m.log, turn: m.turn, container: req.Container != nil, killTimeout: m.killTimeout,
 		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
 	a.out.masking, a.keepsExact = newMasking(&req), req.KeepExact > 0 && req.OutputDir != ""
@@ -113,11 +113,10 @@ func lastCheck(ctx context.Context, a *attempt, req StartRequest) error {
 // open its own /dev/stdout again.
 func (a *attempt) openPipes(cred *syscall.Credential) error {
 	for _, s := range []*streamFiles{&a.out.out, &a.out.errs} {
-		p, err := newPipe(a.out, s)
+		p, err := newPipe(a.out, s, a.turn)
 		if err != nil {
 			return err
 		}
-		p.chatty = a.chatty
 		a.pipes = append(a.pipes, p)
 		if cred != nil {
 			if err := unix.Fchown(p.w, int(cred.Uid), int(cred.Gid)); err != nil {
