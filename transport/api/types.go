@@ -162,6 +162,8 @@ type Task struct {
 	NotReached []string `json:"not_reached,omitempty"`
 	// Items lists the shards of the task. It is omitted if the request has brief.
 	Items []Shard `json:"items,omitempty"`
+	// Summary describes all shards of the task. It is set if the request has summary, and the task has more than 20 shards.
+	Summary *ShardSummary `json:"summary,omitempty"`
 }
 
 // Shard is a shard of a task, with the name of its node.

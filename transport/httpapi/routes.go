@@ -191,7 +191,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/outdated-runs", auth.Viewers, p.Question(runs.GetOutdated),
 			about{"Find the runs whose retry would use an old version of a job, unless it has update", "consistent id:runs", none(), jsonBody[api.OutdatedRuns]()}},
 		{"GET", "/v1/runs/{id}", auth.Runners, p.Read(a.runs.GetRun),
-			about{"Get a run with its tasks and attempts", readParameters + "brief no_output task:run shard:run changed_since until_end", none(), jsonBody[api.Run]()}},
+			about{"Get a run with its tasks and attempts", readParameters + "brief no_output task:run shard:run state:shard node:shard limit:shard slowest summary changed_since until_end", none(), jsonBody[api.Run]()}},
 		{"GET", "/v1/runs/{id}/tasks/{task}/values", auth.Viewers, p.Read(a.runs.GetTaskValues),
 			about{"Get what a task was given and what it has passed on", readParameters + "shard", none(), jsonBody[api.TaskValues]()}},
 		{"GET", "/v1/runs/{id}/logs", auth.Runners, a.logs.RunLogs,

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -63,20 +65,24 @@ func TestPartsOfARun(t *testing.T) {
 	w.runShard(id, "b", 1, 1, "")
 	late := w.store.Index()
 	for query, want := range map[string]string{
-		"":                                        "a:0 b:0,1,2 c: d:",
-		"task=b":                                  "b:0,1,2 partial",
-		"task=b&shard=0":                          "b:0 partial",
-		"task=other":                              "partial",
-		"until_end":                               "partial",
-		fmt.Sprint("changed_since=", early):       "b:0,1,2 partial",
-		fmt.Sprint("changed_since=", late):        "b:1,2 partial",
+		"":                                  "a:0 b:0,1,2 c: d:",
+		"task=b":                            "b:0,1,2 partial",
+		"task=b&shard=0":                    "b:0 partial",
+		"state=succeeded":                   "a:0 b:0 c: d: partial",
+		"node=n1":                           "a:0 b:0,1 c: d: partial",
+		"limit=2":                           "a:0 b:0 c: d: partial",
+		"limit=4&summary":                   "a:0 b:0,1,2 c: d:",
+		"task=other":                        "partial",
+		"until_end":                         "partial",
+		fmt.Sprint("changed_since=", early): "b:0,1,2 partial",
+		fmt.Sprint("changed_since=", late):  "b:1,2 partial",
 		fmt.Sprint("task=d&changed_since=", late): "d: partial",
 	} {
 		if got := w.listed(id, query); got != want {
 			t.Errorf("%s: got %q, want %q", query, got, want)
 		}
 	}
-	for _, query := range []string{"shard=-1", "changed_since=x", "until_end=maybe"} {
+	for _, query := range []string{"shard=-1", "changed_since=x", "until_end=maybe", "state=done", "limit=-1"} {
 		wantError(t, w.call("GET", "/v1/runs/"+id+"?"+query, nil), http.StatusBadRequest, api.CodeBadRequest)
 	}
 }
@@ -101,10 +107,39 @@ func TestReadWaitsUntilTheEndOfARun(t *testing.T) {
 
 func TestPartsOfARunAreShownOnlyToItsNamespace(t *testing.T) {
 	w := newTwoTeams(t)
-	for _, query := range []string{"until_end", "changed_since=1", "task=main&shard=0"} {
+	for _, query := range []string{"until_end", "changed_since=1", "task=main&shard=0", "summary", "limit=1&slowest"} {
 		own, other := w.as("reader", "GET", "/v1/runs/"+w.own+"?"+query, nil), w.as("reader", "GET", "/v1/runs/"+w.other+"?"+query, nil)
 		if own.Code != http.StatusOK || other.Code != http.StatusNotFound {
 			t.Errorf("%s: status %d for its own run, and %d for another", query, own.Code, other.Code)
 		}
+	}
+}
+
+func TestSummaryDescribesTheOmittedShards(t *testing.T) {
+	const shards = 60
+	w := newWorld(t)
+	job := spec("large")
+	job.Tasks[0].Shards = &model.Shards{Count: shards}
+	w.node(1)
+	w.node(2)
+	w.putJob(job, 0)
+	id := w.manual("large", 1)
+	for i := range shards {
+		outcome := model.AttemptSucceeded
+		if i == shards-1 {
+			outcome = model.AttemptFailed
+		}
+		w.runShard(id, "main", i, 1+i%2, outcome)
+	}
+	whole, part := get[api.Run](w, "/v1/runs/"+id), get[api.Run](w, "/v1/runs/"+id+"?summary")
+	task := part.Tasks[0]
+	if diff := cmp.Diff(whole.Tasks[0].Summarize(), task.Summary); diff != "" || task.Summary.Durations.Slowest.Index != shards-2 {
+		t.Errorf("summary %+v: %s", task.Summary, diff)
+	}
+	if !part.Partial || len(task.Items) != api.ListedShards+1 || task.Items[api.ListedShards].State != model.ShardFailed {
+		t.Errorf("%d shards are listed, partial: %t", len(task.Items), part.Partial)
+	}
+	if got := w.listed(id, "state=succeeded&slowest&limit=2"); got != "main:57,58 partial" {
+		t.Errorf("the slowest shards are %q", got)
 	}
 }

@@ -17,19 +17,41 @@ func runPartOf(q url.Values) (api.RunPart, error) {
 	shard, badShard := decode.NumberOf(q, "shard", -1, math.MaxInt32)
 	since, badSince := decode.NumberOf(q, "changed_since", 0, math.MaxInt64)
 	untilEnd, badEnd := decode.FlagOf(q, "until_end")
-	part := api.RunPart{Task: input.Name(q.Get("task")), ChangedSince: uint64(since), UntilEnd: untilEnd}
+	_, badState := decode.ChoiceOf(q, "state", shardStates()...)
+	limit, badLimit := decode.NumberOf(q, "limit", 0, math.MaxInt64)
+	slowest, badSlowest := decode.FlagOf(q, "slowest")
+	summary, badSummary := decode.FlagOf(q, "summary")
+	part := api.RunPart{
+		Task: input.Name(q.Get("task")), State: model.ShardState(q.Get("state")), Node: input.Name(q.Get("node")),
+		Limit: int(limit), Slowest: slowest, Summary: summary, ChangedSince: uint64(since), UntilEnd: untilEnd,
+	}
 	if shard >= 0 {
 		part.Shard = new(int(shard))
 	}
-	return part, cmp.Or(badShard, badSince, badEnd)
+	return part, cmp.Or(badShard, badSince, badEnd, badState, badLimit, badSlowest, badSummary)
+}
+
+func shardStates() (names []string) {
+	for _, state := range model.ShardStates() {
+		names = append(names, string(state))
+	}
+	return names
 }
 
 // narrow removes from a run what is not in the part, and marks the run as partial if there was anything to remove.
-func narrow(run *api.Run, part *api.RunPart) {
+func narrow(run *api.Run, part *api.RunPart, now model.Time) {
 	before := countRows(run)
 	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool { return part.Task != "" && t.Name != part.Task })
-	if part.Shard != nil {
-		keepShards(run, func(s *api.Shard) bool { return s.Index == *part.Shard })
+	if part.Summary {
+		summarize(run)
+	}
+	chosen := part.Shards(run, now)
+	if len(run.Tasks)+len(chosen) < countRows(run) {
+		isChosen := make(map[*api.Shard]bool, len(chosen))
+		for _, s := range chosen {
+			isChosen[s] = true
+		}
+		keepShards(run, func(s *api.Shard) bool { return isChosen[s] })
 	}
 	if part.ChangedSince != 0 && !run.State.Ended() {
 		keepChanges(run, part)
@@ -72,5 +94,25 @@ func keepChanges(run *api.Run, part *api.RunPart) {
 	})
 	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool {
 		return len(t.Items) == 0 && t.Name != part.Task && (t.State == model.TaskWaiting || t.State.Ended())
+	})
+}
+
+// summarize implements [api.RunPart.Summary].
+func summarize(run *api.Run) {
+	for i := range run.Tasks {
+		if task := &run.Tasks[i]; len(task.Items) > api.ListedShards {
+			task.Summary = task.Summarize()
+		}
+	}
+	type kind struct {
+		task           string
+		state          model.ShardState
+		printed, calls bool
+	}
+	seen := map[kind]int{}
+	keepShards(run, func(s *api.Shard) bool {
+		k := kind{s.Task, s.State, len(s.LastPrinted().Tail) > 0, s.Wait.HasChild()}
+		seen[k]++
+		return seen[k] <= api.ListedShards
 	})
 }

@@ -49,7 +49,11 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 			row.Partial = true
 			return pipeline.Reply{Body: row, Dated: true}, nil // without Newest, no change ends a wait
 		}
-		row, newest := runOf(v.Watch, v.Now, run, brief, &part)
+		row, newest := runOf(v.Watch, v.Now, run, brief)
+		narrow(&row, &part, a.Clock())
+		if !brief {
+			explainTasks(v.Now, &row)
+		}
 		a.explain(v.Now, &row)
 		a.describeApprovals(r, v.Now, &row)
 		a.addProgress(r.Context(), &row)
@@ -145,7 +149,7 @@ func headOf(v *fsm.View, run *model.Run) api.Run {
 // runOf gathers a run with its tasks and shards, and the index of its newest
 // change. What changes with the run is read from watch, the rest from now. A
 // brief one has no shards, and is as new as its run alone.
-func runOf(watch, now *fsm.View, run *model.Run, brief bool, part *api.RunPart) (api.Run, uint64) {
+func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	row := headOf(now, run)
 	newest := run.ModifyIndex
 	shards := map[string][]api.Shard{}
@@ -196,10 +200,6 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool, part *api.RunPart) 
 	}
 	if !brief {
 		nameNodesWithoutShard(now, run, row.Tasks)
-	}
-	narrow(&row, part)
-	if !brief {
-		explainTasks(now, &row)
 	}
 	return row, newest
 }

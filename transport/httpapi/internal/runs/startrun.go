@@ -113,7 +113,8 @@ type startedRun struct {
 }
 
 func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error {
-	row, _ := runOf(v, v, s.Run, false, &api.RunPart{})
+	row, _ := runOf(v, v, s.Run, false)
+	explainTasks(v, &row)
 	row.Repeated = s.repeated
 	return respond.JSONAt(w, status, max(s.index, v.Index()), row)
 }

@@ -17,10 +17,10 @@ import (
 // those that are due soon come first.
 const newestOf = 100
 
-// findRun returns the run that a name refers to: a run ID, a prefix of one, or a job. For a job, it chooses the newest
+// findRun returns a part of the run that a name refers to: a run ID, a prefix of one, or a job. For a job, it chooses the newest
 // run that is due, and prints that choice to notes. With forOutput, it prefers a run that has started.
-func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, name string, forOutput bool) (api.Run, error) {
-	run, _, notFound := client.Run(ctx, name, api.Read{})
+func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, name string, forOutput bool, part api.RunPart) (api.Run, error) {
+	run, notFound := readPart(ctx, client, name, part)
 	if !app.IsNoRun(name, notFound) {
 		return run, notFound
 	}
@@ -33,8 +33,7 @@ func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Write
 	}
 	if found, note := chooseRun(list.Items, a.Now(), forOutput); found != nil {
 		fmt.Fprintln(notes, render.Clean(note))
-		run, _, err = client.Run(ctx, found.ID, api.Read{})
-		return run, err
+		return readPart(ctx, client, found.ID, part)
 	}
 	switch _, err := client.Job(ctx, a.JobKey(name), 0); {
 	case api.ErrorCode(err) == api.CodeNotFound && list.Incomplete != nil:
@@ -48,6 +47,16 @@ func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Write
 		return run, fmt.Errorf("job %s has no run that is due; \"rota runs %s\" lists its upcoming runs", a.JobKey(name), name)
 	}
 	return run, fmt.Errorf("job %s has no runs in its retained history; \"rota fires %s\" lists the outcomes of its scheduled times", a.JobKey(name), name)
+}
+
+// readPart returns a part of a run. If the part names a task that the run lacks, the result has all tasks, so that
+// checkTask can list them.
+func readPart(ctx context.Context, client *api.Client, id string, part api.RunPart) (api.Run, error) {
+	run, _, err := client.RunPart(ctx, id, part, api.Read{})
+	if err == nil && run.Partial && len(run.Tasks) == 0 {
+		run, _, err = client.Run(ctx, id, api.Read{Brief: true})
+	}
+	return run, err
 }
 
 // chooseRun makes the choice of findRun among a job's runs, newest first, and describes it. It returns nil if no run is

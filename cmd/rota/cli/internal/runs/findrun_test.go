@@ -58,7 +58,7 @@ func TestFindRun(t *testing.T) {
 		{"nothing", true, `no run or job named "nothing"`},
 	} {
 		var notes strings.Builder
-		run, err := findRun(t.Context(), a, client, &notes, c.name, c.forOutput)
+		run, err := findRun(t.Context(), a, client, &notes, c.name, c.forOutput, api.RunPart{})
 		got := run.ID
 		if err != nil {
 			got = err.Error()

@@ -150,7 +150,7 @@ func printLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOptions
 		printRun, f.printCalled = o.printFailed, o.printFailedCall
 		run, err = findFailedRun(ctx, a, client, f.notes, name)
 	} else {
-		run, err = findRun(ctx, a, client, f.notes, name, true)
+		run, err = findRun(ctx, a, client, f.notes, name, true, api.RunPart{Task: o.task})
 	}
 	if err != nil {
 		return err

@@ -103,7 +103,7 @@ func searchLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOption
 // runsToSearch returns the IDs of the named run, or of the newest runs of the named job, the oldest first. It prints a
 // note if it leaves out older runs, or if some of them are no longer kept.
 func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, o *logOptions, name string) (ids []string, ofJob bool, err error) {
-	run, err := findRun(ctx, a, client, io.Discard, name, true)
+	run, err := findRun(ctx, a, client, io.Discard, name, true, api.RunPart{Limit: 1})
 	if err != nil {
 		return nil, false, err
 	}

@@ -40,7 +40,7 @@ func findFailedRun(ctx context.Context, a *app.App, client *api.Client, notes io
 	}
 	list, err := client.Runs(ctx, api.RunFilter{Namespace: a.Namespace, Job: name, State: model.RunFailed}, api.Page{PerPage: 1}, api.Read{})
 	if err != nil || len(list.Items) == 0 {
-		newest, notFound := findRun(ctx, a, client, io.Discard, name, false) // it explains an unknown name
+		newest, notFound := findRun(ctx, a, client, io.Discard, name, false, api.RunPart{Limit: 1}) // it explains an unknown name
 		return run, cmp.Or(notFound, err, fmt.Errorf("job %s has no failed run in its retained history; its newest run is %s, %s", newest.JobKey(), newest.ID, newest.State))
 	}
 	found := &list.Items[0]

@@ -129,8 +129,11 @@ func summarizeCommand(notes io.Writer, run *api.Run, quiet bool) error {
 		}
 		nodes[result] = append(nodes[result], node)
 	}
+	succeeded := 0
 	for i := range task.Items {
-		if s := &task.Items[i]; s.State != model.ShardSucceeded {
+		if s := &task.Items[i]; s.State == model.ShardSucceeded {
+			succeeded++
+		} else {
 			add(resultOnNode(s), cmp.Or(s.Label, s.NodeName, "a node"))
 		}
 	}
@@ -140,7 +143,7 @@ func summarizeCommand(notes io.Writer, run *api.Run, quiet bool) error {
 	for _, node := range task.LeftOut {
 		add("left out", node)
 	}
-	succeeded, total := len(shardsIn(task, model.ShardSucceeded)), max(task.Shards, len(task.Items))+len(task.LeftOut)
+	total := max(task.Shards, len(task.Items)) + len(task.LeftOut)
 	if !quiet {
 		fmt.Fprintf(notes, "\nSucceeded on %d of %s.\n", succeeded, render.Count(total, "node"))
 	}

@@ -23,14 +23,8 @@ import (
 // labelWidth is how much of a shard's name a table shows, in columns.
 const labelWidth = 40
 
-// shardFilter is what rota shards lists.
-type shardFilter struct {
-	task, state, node string
-	slowest           bool
-}
-
 func shardsCommand(a *app.App) *cobra.Command {
-	var filter shardFilter
+	var part api.RunPart
 	var limit int
 	var states []string
 	for _, state := range model.ShardStates() {
@@ -49,15 +43,19 @@ summary. A pending shard that waits for a poll, another run or an approval is sh
 			return cmp.Or(cliflag.CheckLimit(cmd, limit), cliflag.CheckChoice(cmd, "state", states))
 		},
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			run, err := findRun(cmd.Context(), a, client, cmd.ErrOrStderr(), args[0], false)
-			if filter.task = input.Name(strings.Join(args[1:], "")); err == nil {
-				err = checkTask(&run, filter.task)
+			part.Task, part.Node = input.Name(strings.Join(args[1:], "")), input.Name(part.Node)
+			if limit > 0 {
+				part.Limit = limit + 1 // one more shows that the list is cut
+			}
+			run, err := findRun(cmd.Context(), a, client, cmd.ErrOrStderr(), args[0], false, part)
+			if err == nil {
+				err = checkTask(&run, part.Task)
 			}
 			if err != nil {
 				return err
 			}
 			status := runStatus{run: &run, now: a.Now(), screen: render.Screen{Wide: a.Wide()}}
-			all := api.List[*api.Shard]{Items: filter.choose(&run, a.Now())}
+			all := api.List[*api.Shard]{Items: part.Shards(&run, model.At(a.Now()))}
 			if limit > 0 && len(all.Items) > limit {
 				all.Items, all.NextPageToken = all.Items[:limit], "more"
 			}
@@ -65,23 +63,11 @@ summary. A pending shard that waits for a poll, another run or an approval is sh
 			return app.Listing[*api.Shard]{Limit: limit, Fetch: fetch, Table: status.shardsTable, Empty: "No shards match."}.Show(a, cmd)
 		}),
 	}
-	cmd.Flags().StringVar(&filter.state, "state", "", "only shards in this state: "+strings.Join(states, ", "))
-	cmd.Flags().StringVar(&filter.node, "node", "", "only shards that are or were on this `NODE`")
-	cmd.Flags().BoolVar(&filter.slowest, "slowest", false, "sort by duration, longest first")
+	cmd.Flags().StringVar((*string)(&part.State), "state", "", "only shards in this state: "+strings.Join(states, ", "))
+	cmd.Flags().StringVar(&part.Node, "node", "", "only shards that are or were on this `NODE`")
+	cmd.Flags().BoolVar(&part.Slowest, "slowest", false, "sort by duration, longest first")
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
 	return a.WithWatch(cmd)
-}
-
-func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []*api.Shard) {
-	for _, s := range shardsOf(run) {
-		if cmp.Or(f.task, s.Task) == s.Task && cmp.Or(f.state, string(s.State)) == string(s.State) && cmp.Or(input.Name(f.node), s.NodeName) == s.NodeName {
-			chosen = append(chosen, s)
-		}
-	}
-	if f.slowest {
-		slices.SortStableFunc(chosen, func(a, b *api.Shard) int { return cmp.Compare(durationOf(b, now), durationOf(a, now)) })
-	}
-	return chosen
 }
 
 // shardsOf yields each listed shard of a run, with its task.
@@ -95,14 +81,6 @@ func shardsOf(run *api.Run) iter.Seq2[*api.Task, *api.Shard] {
 			}
 		}
 	}
-}
-
-// durationOf returns how long the current attempt of a shard took, or has taken so far.
-func durationOf(s *api.Shard, now time.Time) time.Duration {
-	if s.Current.StartedAt == 0 {
-		return 0
-	}
-	return cmp.Or(s.Current.EndedAt, model.At(now)).Sub(s.Current.StartedAt)
 }
 
 func (s *runStatus) shardsTable(shards []*api.Shard, now time.Time) *render.Table {

@@ -48,7 +48,7 @@ func TestSummaryOfShards(t *testing.T) {
 }
 
 func TestChoiceOfShards(t *testing.T) {
-	got := (&shardFilter{state: "failed", node: "n2", slowest: true}).choose(largeRun(), time.Unix(100, 0))
+	got := (&api.RunPart{State: model.ShardFailed, Node: "n2", Slowest: true}).Shards(largeRun(), model.At(time.Unix(100, 0)))
 	if len(got) != 10 || got[0].Index != 9000 {
 		t.Errorf("%d shards, the first is %+v", len(got), got[:min(len(got), 1)])
 	}

@@ -1,20 +1,15 @@
 package runs
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// shownReasons is how many reasons of failures a summary has.
-const shownReasons = 5
 
 // hasNames reports whether a shard of the run has a name.
 func (s *runStatus) hasNames() bool {
@@ -30,9 +25,10 @@ func (s *runStatus) writeSummaries(out *app.Output) {
 		}
 		line := out.Facts("  %-7s %s\n")
 		fmt.Fprintf(out, "\nShards of task %s: %s\n", task.Name, shardProgress(task))
-		line("Took", s.durations(task))
-		line("Nodes", describe.Few(byNode(task.Items)))
-		for _, text := range failures(task) {
+		summary := task.Summarize()
+		line("Took", durationsText(summary.Durations))
+		line("Nodes", nodesText(summary))
+		for _, text := range failureTexts(summary) {
 			line("Failed", text)
 		}
 		if task.Failed == 0 {
@@ -50,62 +46,50 @@ func (s *runStatus) writeSummaries(out *app.Output) {
 	}
 }
 
-// durations describes how long the shards took that have succeeded.
-func (s *runStatus) durations(task *api.Task) string {
-	done := shardsIn(task, model.ShardSucceeded)
-	if len(done) == 0 {
+// durationsText describes the durations of shards. It returns "" for nil.
+func durationsText(d *api.ShardDurations) string {
+	if d == nil {
 		return ""
 	}
-	slices.SortStableFunc(done, func(a, b *api.Shard) int { return cmp.Compare(durationOf(a, s.now), durationOf(b, s.now)) })
-	took := func(percent int) string { return render.Span(durationOf(done[(len(done)-1)*percent/100], s.now)) }
-	last := done[len(done)-1]
-	return fmt.Sprintf("median %s, 95%% within %s, longest %s: shard %s", took(50), took(95), took(100), shardTitle(last.Index, render.Cut(last.Label, labelWidth)))
+	return fmt.Sprintf("median %s, 95%% within %s, longest %s: shard %s",
+		render.Span(time.Duration(d.Median)), render.Span(time.Duration(d.P95)), render.Span(time.Duration(d.Longest)), shortTitle(d.Slowest))
 }
 
-func shardsIn(task *api.Task, state model.ShardState) (found []*api.Shard) {
-	for i := range task.Items {
-		if task.Items[i].State == state {
-			found = append(found, &task.Items[i])
-		}
-	}
-	return found
-}
+func shortTitle(s api.ShardName) string { return shardTitle(s.Index, render.Cut(s.Label, labelWidth)) }
 
-// byNode counts the shards of each node; those with most failures come first.
-func byNode(shards []api.Shard) (texts []string) {
-	all, failed := map[string]int{}, map[string]int{}
-	for i := range shards {
-		if s := &shards[i]; s.NodeName != "" {
-			if all[s.NodeName]++; s.State == model.ShardFailed {
-				failed[s.NodeName]++
-			}
-		}
-	}
-	order := func(a, b string) int { return cmp.Or(failed[b]-failed[a], cmp.Compare(a, b)) }
-	for _, name := range slices.SortedFunc(maps.Keys(all), order) {
-		text := fmt.Sprintf("%d on %s", all[name], name)
-		if failed[name] > 0 {
-			text += fmt.Sprintf(" (%d failed)", failed[name])
+// nodesText counts the shards of each node.
+func nodesText(summary *api.ShardSummary) string {
+	var texts []string
+	for _, node := range summary.Nodes {
+		text := fmt.Sprintf("%d on %s", node.Shards, node.Name)
+		if node.Failed > 0 {
+			text += fmt.Sprintf(" (%d failed)", node.Failed)
 		}
 		texts = append(texts, text)
 	}
+	return joinWithMore(texts, summary.OtherNodes)
+}
+
+// failureTexts returns a line for each reason why shards have failed.
+func failureTexts(summary *api.ShardSummary) (texts []string) {
+	for _, group := range summary.Failures {
+		var titles []string
+		for _, shard := range group.Shards {
+			titles = append(titles, shortTitle(shard))
+		}
+		texts = append(texts, fmt.Sprintf("%d with %s: %s", group.Count, group.Reason, joinWithMore(titles, group.Count-len(titles))))
+	}
+	if summary.OtherFailures > 0 {
+		texts = append(texts, fmt.Sprintf("%d for other reasons", summary.OtherFailures))
+	}
 	return texts
 }
 
-// failures groups the failed shards by their reasons, the most frequent first.
-func failures(task *api.Task) (texts []string) {
-	groups, left := map[string][]string{}, 0
-	for _, s := range shardsIn(task, model.ShardFailed) {
-		groups[s.Reason] = append(groups[s.Reason], shardTitle(s.Index, render.Cut(s.Label, labelWidth)))
-		left++
+// joinWithMore lists names, and says how many more there are.
+func joinWithMore(names []string, more int) string {
+	text := strings.Join(names, ", ")
+	if more > 0 {
+		text += fmt.Sprintf(" and %d more", more)
 	}
-	order := func(a, b string) int { return cmp.Or(len(groups[b])-len(groups[a]), cmp.Compare(a, b)) }
-	for i, reason := range slices.SortedFunc(maps.Keys(groups), order) {
-		if i == shownReasons {
-			return append(texts, fmt.Sprintf("%d for other reasons", left))
-		}
-		texts = append(texts, fmt.Sprintf("%d with %s: %s", len(groups[reason]), reason, describe.Few(groups[reason])))
-		left -= len(groups[reason])
-	}
-	return texts
+	return text
 }

@@ -30,7 +30,7 @@ show its newest run.`,
 		Example: "  rota status backup\n  rota status 01MACBZC19",
 		Args:    cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			run, err := findRun(cmd.Context(), a, client, cmd.ErrOrStderr(), args[0], false)
+			run, err := findRun(cmd.Context(), a, client, cmd.ErrOrStderr(), args[0], false, api.RunPart{Summary: !a.JSON()})
 			if err != nil {
 				return err
 			}
@@ -253,10 +253,7 @@ func (s *runStatus) attempts() *render.Table {
 func addNodesWithoutShard(t *render.Table, task *api.Task) {
 	add := func(nodes []string, count int, reason string) {
 		names := nodes[:min(len(nodes), model.MaxCauseItems)]
-		text := strings.Join(names, ", ")
-		if count > len(names) {
-			text += fmt.Sprintf(" and %d more", count-len(names))
-		}
+		text := joinWithMore(names, count-len(names))
 		t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(text),
 			render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: "+reason))
 	}
@@ -292,12 +289,10 @@ func notRunThisTime(task *api.Task) bool {
 	return task.State == model.TaskWaiting || task.State == model.TaskSkipped || task.State == model.TaskUpstreamFailed
 }
 
-// listedShards is up to how many shards of a task are all listed. Of a task with
-// more, there is a row for the whole, as many of those that failed or run, and a summary.
-const listedShards = 20
-
+// isLarge reports whether a task has too many shards to list. Such a task gets a row for the whole, rows for some of the
+// shards that have failed or run, and a summary.
 func isLarge(task *api.Task) bool {
-	return max(task.Shards, len(task.Items)) > listedShards && len(task.Items) > 0
+	return task.Summary != nil || max(task.Shards, len(task.Items)) > api.ListedShards && len(task.Items) > 0
 }
 
 // addProgress adds a row for a task of many shards, and some of its shards.
@@ -308,7 +303,7 @@ func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
 	listed := 0
 	for _, state := range []model.ShardState{model.ShardFailed, model.ShardRunning, model.ShardRetracting} {
 		for j := range task.Items {
-			if shard := &task.Items[j]; (shard.State == state || state == model.ShardRunning && shard.Wait.HasChild()) && listed < listedShards {
+			if shard := &task.Items[j]; (shard.State == state || state == model.ShardRunning && shard.Wait.HasChild()) && listed < api.ListedShards {
 				listed++
 				s.addShard(t, shard)
 			}

@@ -7,7 +7,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 const (
@@ -24,7 +23,7 @@ func (s *runStatus) writeTails(out *app.Output) {
 		marked[s.run.Tasks[i].Name] = s.run.Tasks[i].MarkedDone != nil
 	}
 	for _, shard := range shardsOf(s.run) {
-		last := lastWritten(shard)
+		last := shard.LastPrinted()
 		text := strings.TrimRight(render.Printed(last.Tail), "\n")
 		if shard.State != model.ShardFailed || text == "" || marked[shard.Task] {
 			continue
@@ -51,12 +50,4 @@ func (s *runStatus) writeTails(out *app.Output) {
 			fmt.Fprintln(out, "  "+render.Clean(line))
 		}
 	}
-}
-
-// lastWritten returns the last attempt if it wrote something, else the one before.
-func lastWritten(shard *api.Shard) *model.Attempt {
-	if len(shard.Current.Tail) > 0 || len(shard.Past) == 0 {
-		return &shard.Current
-	}
-	return &shard.Past[len(shard.Past)-1]
 }
