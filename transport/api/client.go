@@ -34,6 +34,10 @@ const (
 	maxErrorBody  = 1 << 20
 )
 
+// ParallelReads is the number of concurrent requests for which a client keeps its connections open. It is less than the
+// number of streams of output that a server allows for one token.
+const ParallelReads = 48
+
 // Constants of the HTTP protocol.
 const (
 	// DefaultPort is the default port of an agent's HTTP API.
@@ -96,7 +100,7 @@ func NewClientOver(addr string, dial func(ctx context.Context, network, addr str
 		Proxy:                  proxyFromEnvironment(),
 		OnProxyConnectResponse: checkTunnel,
 		DialContext:            dial,
-		MaxIdleConnsPerHost:    16,
+		MaxIdleConnsPerHost:    ParallelReads,
 		IdleConnTimeout:        30 * time.Second,
 		TLSHandshakeTimeout:    dialTimeout,
 	}

@@ -527,4 +527,6 @@ const (
 	CodeInternal    = "internal"
 	// CodeTLSRequired means that the cluster is secured and the request did not use TLS.
 	CodeTLSRequired = "tls_required"
+	// CodeBusy means that the node already serves as many requests of this kind as it allows.
+	CodeBusy = "busy"
 )

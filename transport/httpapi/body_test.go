@@ -10,7 +10,6 @@ import (
 
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // upload starts a request without a length whose body exceeds the size of a small one, and returns once the handler is
@@ -41,7 +40,7 @@ func TestLargeBodiesOfOneCallerLockNobodyOut(t *testing.T) {
 	run := func(who, body string) *httptest.ResponseRecorder { return w.as(who, "POST", "/v1/jobs/a/run", body) }
 
 	first := w.upload("operator")
-	wantError(t, run("operator", large), http.StatusServiceUnavailable, respond.CodeBusy)
+	wantError(t, run("operator", large), http.StatusServiceUnavailable, api.CodeBusy)
 	answer[api.Run](t, run("operator", "{}"), http.StatusCreated)
 	answer[api.Run](t, run("applier", large), http.StatusCreated)
 

@@ -16,7 +16,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // events reads a stream: what it yields is said by say.
@@ -156,7 +155,7 @@ func TestEventsBeatAndBound(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	wantError(t, w.call("GET", "/v1/events", nil), 503, respond.CodeBusy)
+	wantError(t, w.call("GET", "/v1/events", nil), 503, api.CodeBusy)
 }
 
 // TestEventsBeginWithAnID: a browser that loses the stream before the first event says

@@ -23,7 +23,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // withRun makes a world with a run of one task that node n has started.
@@ -150,7 +149,7 @@ func TestLogsAreBounded(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "x"
 	w.api.limits.Logs = limits.NewSlots(0)
-	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, respond.CodeBusy)
+	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, api.CodeBusy)
 }
 
 func TestLogFallsBackToTheTail(t *testing.T) {

@@ -21,7 +21,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // fakeLog is the log of a node that only its followers read.
@@ -95,7 +94,7 @@ func TestMonitorHasALevelOfItsOwn(t *testing.T) {
 	}
 	wantError(t, w.call("GET", api.MonitorPath+"?log_level=loud", nil), 400, api.CodeBadRequest, "debug, info, warn, error")
 	w.api.limits.Monitors = limits.NewSlots(0)
-	wantError(t, w.call("GET", api.MonitorPath, nil), 503, respond.CodeBusy)
+	wantError(t, w.call("GET", api.MonitorPath, nil), 503, api.CodeBusy)
 }
 
 func TestMonitorAsJSON(t *testing.T) {

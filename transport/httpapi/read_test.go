@@ -120,7 +120,7 @@ func TestBlockedRequestsAreBounded(t *testing.T) {
 	done := w.background("GET", "/v1/jobs?index=1")
 	w.blocked(1)
 	rec := w.call("GET", "/v1/jobs?index=1", nil)
-	wantError(t, rec, 503, respond.CodeBusy, "try again")
+	wantError(t, rec, 503, api.CodeBusy, "try again")
 	if rec.Header().Get("Retry-After") == "" {
 		t.Error("no Retry-After")
 	}

@@ -78,7 +78,7 @@ func TestErrorTable(t *testing.T) {
 		{context.Canceled, 504, api.CodeUnknownFate},
 		{fmt.Errorf("%w: %w", transport.ErrNoLeader, context.Canceled), 503, api.CodeNoLeader},
 		{respond.ErrTimeout, 504, api.CodeTimeout},
-		{limits.ErrBusy, 503, respond.CodeBusy},
+		{limits.ErrBusy, 503, api.CodeBusy},
 		{respond.ErrStopped, 503, api.CodeUnreachable},
 		{errors.New("open /var/lib/secret"), 500, api.CodeInternal},
 	} {

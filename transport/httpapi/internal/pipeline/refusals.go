@@ -25,7 +25,7 @@ type refusals struct {
 
 func newRefusals() *refusals {
 	return &refusals{counts: map[string]uint64{
-		api.CodeUnauthorized: 0, api.CodeForbidden: 0, api.CodeTLSRequired: 0, api.CodeRateLimited: 0, api.CodeQuota: 0, respond.CodeBusy: 0,
+		api.CodeUnauthorized: 0, api.CodeForbidden: 0, api.CodeTLSRequired: 0, api.CodeRateLimited: 0, api.CodeQuota: 0, api.CodeBusy: 0,
 	}}
 }
 

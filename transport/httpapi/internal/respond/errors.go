@@ -17,8 +17,6 @@ import (
 
 // Codes that only this package gives.
 const (
-	// CodeBusy: as many requests of this kind as are allowed are waiting.
-	CodeBusy = "busy"
 	// CodeMethod: the path is there, but not with this method.
 	CodeMethod = "method_not_allowed"
 )
@@ -82,7 +80,7 @@ var table = []row{
 	{ErrNoNode, http.StatusNotFound, api.CodeNotFound, "\"rota nodes\" lists the names", false},
 	{model.ErrNotFound, http.StatusNotFound, api.CodeNotFound, "check the name and the namespace", false},
 	{model.ErrInvalid, http.StatusUnprocessableEntity, api.CodeInvalid, "correct it and send it again", false},
-	{limits.ErrBusy, http.StatusServiceUnavailable, CodeBusy, "try again in a moment, or ask another node", false},
+	{limits.ErrBusy, http.StatusServiceUnavailable, api.CodeBusy, "try again in a moment, or ask another node", false},
 	{ErrStopped, http.StatusServiceUnavailable, api.CodeUnreachable, "ask another node", false},
 	{ErrNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again if the node returns; \"rota nodes\" shows its status", false},
 	{ErrTimeout, http.StatusGatewayTimeout, api.CodeTimeout, "repeat the request to wait longer", false},

@@ -3,7 +3,6 @@ package jobfiles
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -161,22 +160,23 @@ func jobKeys(ctx context.Context, client *api.Client, namespace string) (keys []
 	return keys, err
 }
 
-// parallelReads is the number of jobs that are requested at once.
-const parallelReads = 4
-
 // readJobs returns jobs with their specs, in the order of the keys. It omits jobs that have just been deleted.
 func readJobs(ctx context.Context, client *api.Client, keys []model.JobKey) ([]api.Job, error) {
-	jobs := make([]api.Job, len(keys))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(parallelReads)
-	for i, key := range keys {
-		group.Go(func() (err error) {
-			if jobs[i], err = client.Job(ctx, key, 0); err != nil && api.ErrorCode(err) != api.CodeNotFound {
-				return fmt.Errorf("read job %s: %w", key, err)
-			}
-			return nil
-		})
+	read := func(ctx context.Context, key model.JobKey) (api.Job, error) {
+		job, err := client.Job(ctx, key, 0)
+		if err != nil && api.ErrorCode(err) != api.CodeNotFound {
+			return job, fmt.Errorf("read job %s: %w", key, err)
+		}
+		return job, nil
 	}
-	err := group.Wait()
-	return slices.DeleteFunc(jobs, func(job api.Job) bool { return job.Spec == nil }), err
+	jobs := make([]api.Job, 0, len(keys))
+	for job, err := range app.ReadAhead(ctx, keys, read) {
+		if err != nil {
+			return nil, err
+		}
+		if job.Spec != nil {
+			jobs = append(jobs, job)
+		}
+	}
+	return jobs, nil
 }

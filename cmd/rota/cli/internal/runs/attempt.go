@@ -28,6 +28,11 @@ type attempt struct {
 	// output is the whole output if hasAll is true.
 	output []byte
 	hasAll bool
+	// final is true if the output cannot grow any more. size is the number of its bytes, or 0 if that is unknown.
+	final bool
+	size  int64
+	// fetched is set if the output was read before its turn.
+	fetched *fetchedOutput
 }
 
 // newAttempt returns the attempt of that number of a shard.
@@ -36,7 +41,8 @@ func newAttempt(task *api.Task, shard *api.Shard, node string, a *model.Attempt)
 	ref.Attempt = a.Number
 	one := attempt{ref: ref, label: shard.Label, node: node, nodeID: a.Node, ended: a.EndedAt != 0, truncated: a.Truncated && a.OutputError == ""}
 	one.host = hostOf(task, shard)
-	one.output, one.hasAll = wholeOutput(a)
+	one.final, one.size = a.EndedAt != 0 && a.Outcome != model.AttemptLost && a.Call == nil, a.OutputBytes
+	one.output, one.hasAll = a.Tail, one.final && a.OutputError == "" && a.OutputBytes == int64(len(a.Tail))
 	if a.Outcome != model.AttemptNotYet {
 		one.whyEnded = cmp.Or(a.WhyEnded(), a.Outcome)
 	}
@@ -52,6 +58,11 @@ func hostOf(task *api.Task, shard *api.Shard) string {
 		return ""
 	}
 	return cmp.Or(shard.Label, shard.NodeName)
+}
+
+// answers reports whether the output that has arrived with the run is all that a query asks for.
+func (a attempt) answers(q api.LogQuery) bool {
+	return a.hasAll && !isOneStream(q.Stream) && !selectsPart(q)
 }
 
 func (a attempt) title() string {

@@ -110,8 +110,8 @@ func (f *follower) followFurther(ctx context.Context, id string) (api.Run, error
 func (f *follower) printNew(ctx context.Context, run *api.Run, changes runChanges, start *followStart) (err error) {
 	attempts := f.attemptsOf(run)
 	start.see(attempts)
-	for i := 0; i < len(attempts) && err == nil; i++ {
-		switch a := attempts[i]; {
+	for i, a := range f.withOutput(ctx, attempts, func(a attempt) bool { return !f.labels(a) && f.mayFetchFollowed(a) }) {
+		switch {
 		case !f.isNew(a):
 		case f.labels(a):
 			f.printTaskHeader(run, a)
@@ -126,26 +126,33 @@ func (f *follower) printNew(ctx context.Context, run *api.Run, changes runChange
 			}
 			err = f.print(ctx, a, f.needsHeader(hasSeveralParts(run)), start.queryFor(a, start.before[a.ref], f.now()))
 		}
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // printAll prints what some attempts of a run have written so far. With header, each part has a title.
 func (f *follower) printAll(ctx context.Context, run *api.Run, attempts []attempt, header bool) (err error) {
-	for len(attempts) > 0 && err == nil {
-		a, n := attempts[0], 1
-		if f.labels(a) {
-			for n < len(attempts) && attempts[n].ref.Task == a.ref.Task {
-				n++
+	next := 0
+	for i, a := range f.withOutput(ctx, attempts, func(a attempt) bool { return !f.labels(a) }) {
+		switch {
+		case i < next: // it was printed with the other hosts of its task
+		case f.labels(a):
+			for next = i; next < len(attempts) && attempts[next].ref.Task == a.ref.Task; {
+				next++
 			}
 			f.printTaskHeader(run, a)
-			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.printAll(ctx, attempts[:n]) })
-		} else {
+			err = f.printHosts(ctx, func(ctx context.Context, p *hostPrinter) error { return p.printAll(ctx, attempts[i:next]) })
+		default:
 			err = f.print(ctx, a, f.needsHeader(header), f.query)
 		}
-		attempts = attempts[n:]
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // isNew reports whether an attempt is wanted and has not been printed.
@@ -227,8 +234,11 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 	noteUnreachable := sync.OnceFunc(func() {
 		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its latest output. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
 	})
-	if f.ofHost && a.hasAll && !isOneStream(q.Stream) && q.Tail == 0 && q.Lines == 0 && q.Since == "" {
+	if f.ofHost && a.answers(q) {
 		return f.copy(out, bytes.NewReader(a.output))
+	}
+	if a.fetched != nil {
+		return f.copyResponse(out, a, q, bytes.NewReader(a.fetched.text), func() bool { return a.fetched.mixed })
 	}
 	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
 	if q.Follow && !a.ended {
@@ -238,15 +248,22 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 	}
 	body, err := f.open(ctx, a, q, noteUnreachable)
 	if err == nil {
-		counted := &checkedWriter{w: out}
-		if err = f.copy(counted, watchedReader{body, watch}); counted.bytes > 0 && api.StreamsMixed(body) && isOneStream(q.Stream) {
-			fmt.Fprintf(f.notes, "The output of %s has both streams: %s\n", a.title(), whyMixed)
-		}
+		err = f.copyResponse(out, a, q, watchedReader{body, watch}, func() bool { return api.StreamsMixed(body) })
 		body.Close()
 		f.incomplete = f.incomplete || err != nil
 	}
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)
+	}
+	return err
+}
+
+// copyResponse copies the response to a query, and notes if it had both streams instead of the requested one.
+func (f *follower) copyResponse(out io.Writer, a attempt, q api.LogQuery, body io.Reader, isMixed func() bool) error {
+	counted := &checkedWriter{w: out}
+	err := f.copy(counted, body)
+	if counted.bytes > 0 && isMixed() && isOneStream(q.Stream) {
+		fmt.Fprintf(f.notes, "The output of %s has both streams: %s\n", a.title(), whyMixed)
 	}
 	return err
 }
@@ -295,8 +312,9 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 			return body, nil
 		}
 		answered, waited := errors.As(err, new(*api.StatusError)), time.Since(f.firstAsked[a.nodeID])
+		isBusy := api.ErrorCode(err) == api.CodeBusy // possibly with the output that is being read ahead
 		starting := q.Follow && f.waitsForStart(a.nodeID, err)
-		if !api.Temporary(err) || (answered && a.ended && !starting) || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {
+		if !api.Temporary(err) || (answered && a.ended && !starting && !isBusy) || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {
 			return nil, err
 		}
 		if starting && f.now().Sub(f.firstStarting[a.nodeID]) > restartGrace {

@@ -14,7 +14,6 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -76,7 +75,7 @@ func (p *hostPrinter) follow(ctx context.Context, run *api.Run, changes runChang
 		isOver := run.State.Ended() || run.Tasks[i].State.Ended()
 		attempts := slices.DeleteFunc(f.attemptsOf(run), func(a attempt) bool { return a.ref.Task != task })
 		p.fit(attempts)
-		for k, a := range attempts {
+		for k, a := range f.withOutput(ctx, attempts, f.mayFetchFollowed) {
 			if !f.isNew(a) {
 				continue
 			}
@@ -108,7 +107,7 @@ func (p *hostPrinter) follow(ctx context.Context, run *api.Run, changes runChang
 // printAll prints what the attempts have written so far, in their order.
 func (p *hostPrinter) printAll(ctx context.Context, attempts []attempt) error {
 	p.fit(attempts)
-	for _, a := range attempts {
+	for _, a := range p.f.withOutput(ctx, attempts, anyAttempt) {
 		if err := p.print(ctx, a, true, p.f.query); err != nil {
 			return err
 		}
@@ -157,12 +156,6 @@ func (f *follower) forHost() *follower {
 	h := &follower{client: f.client, screen: f.screen, raw: f.raw, standalone: f.standalone, quiet: f.quiet, now: f.now, printCalled: f.printCalled, ofHost: true}
 	h.reset()
 	return h
-}
-
-// wholeOutput returns the output of an attempt if the run has all of it.
-func wholeOutput(a *model.Attempt) (output []byte, ok bool) {
-	isWhole := a.EndedAt != 0 && a.Outcome != model.AttemptLost && a.OutputError == "" && a.Call == nil && a.OutputBytes == int64(len(a.Tail))
-	return a.Tail, isWhole
 }
 
 // await returns once a channel is closed. It does not wait for nil.

@@ -24,7 +24,7 @@ const (
 	// accepts.
 	defaultSearchRuns = 20
 	maxSearchRuns     = 10_000
-	// parallelSearches is how many attempts are searched at a time, and searchAhead how many lines each may find before
+	// parallelSearches is how many large attempts are searched at a time, and searchAhead how many lines each may find before
 	// its turn to print.
 	parallelSearches = 4
 	searchAhead      = 1024
@@ -170,8 +170,14 @@ type searchScope struct {
 // startRun is start for one run and the runs that it has called. The options select only among the attempts of the former.
 func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScope, queue chan<- *attemptSearch) error {
 	attempts := slices.DeleteFunc(new(follower).attemptsOf(run), func(a attempt) bool { return scope.depth == 0 && !s.wants(a) || a.unstarted != "" })
-	for _, a := range attempts {
-		search := &attemptSearch{attempt: a, lines: make(chan api.LogLine, searchAhead)}
+	i := 0
+	for found := range app.ReadAhead(ctx, attempts, s.searchSmall) {
+		a := attempts[i]
+		i++
+		search := &attemptSearch{attempt: a, lines: found}
+		if found == nil {
+			search.lines = make(chan api.LogLine, searchAhead)
+		}
 		if scope.named {
 			search.prefix = fmt.Sprintf("%s %s/%d #%d: ", run.ID, a.ref.Task, a.ref.Shard, a.ref.Attempt)
 		} else if len(attempts) > 1 {
@@ -189,7 +195,7 @@ func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScop
 				}
 			}
 			close(search.lines)
-		} else {
+		} else if found == nil {
 			go s.run(ctx, search)
 		}
 		select {
@@ -201,11 +207,43 @@ func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScop
 	return nil
 }
 
+// searchSmall returns the matches of an attempt that has printed little, in a closed channel. Such a search takes less
+// time than its round trip. It returns nil for other attempts, and if the search fails.
+func (s *logSearch) searchSmall(ctx context.Context, a attempt) (chan api.LogLine, error) {
+	if !a.final || a.size > maxFetched {
+		return nil, nil
+	}
+	var lines []api.LogLine
+	err := s.search(ctx, a.ref, func(line api.LogLine) error {
+		if len(lines) == searchAhead {
+			return errManyMatches
+		}
+		lines = append(lines, line)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	found := make(chan api.LogLine, len(lines))
+	for _, line := range lines {
+		found <- line
+	}
+	close(found)
+	return found, nil
+}
+
+// errManyMatches ends a search whose matches would take too much memory before their turn.
+var errManyMatches = errors.New("too many lines match")
+
+func (s *logSearch) search(ctx context.Context, ref model.AttemptRef, take func(api.LogLine) error) error {
+	q := api.LogSearch{LogQuery: s.query(), Pattern: s.grep, IgnoreCase: s.ignoreCase}
+	q.Task, q.Shard, q.Attempt = ref.Task, ref.Shard, ref.Attempt
+	return s.client.SearchLogs(ctx, ref.RunID, q, take)
+}
+
 func (s *logSearch) run(ctx context.Context, search *attemptSearch) {
 	defer close(search.lines)
-	q := api.LogSearch{LogQuery: s.query(), Pattern: s.grep, IgnoreCase: s.ignoreCase}
-	q.Task, q.Shard, q.Attempt = search.ref.Task, search.ref.Shard, search.ref.Attempt
-	search.err = s.client.SearchLogs(ctx, search.ref.RunID, q, func(line api.LogLine) error {
+	search.err = s.search(ctx, search.ref, func(line api.LogLine) error {
 		select {
 		case search.lines <- line:
 			return nil

@@ -86,10 +86,14 @@ func (o *logOptions) printFailedCall(ctx context.Context, f *follower, run *api.
 // printFailures prints up to --limit failures.
 func (o *logOptions) printFailures(ctx context.Context, f *follower, failures []failure) error {
 	shown := failures[:min(len(failures), cmp.Or(o.limit, len(failures)))]
-	for _, one := range shown {
-		if one.note != "" {
-			fmt.Fprintln(f.notes, render.Clean(one.note))
-		} else if err := f.print(ctx, one.attempt, true, f.query); err != nil {
+	attempts := make([]attempt, len(shown))
+	for i := range shown {
+		attempts[i] = shown[i].attempt
+	}
+	for i, a := range f.withOutput(ctx, attempts, func(a attempt) bool { return a.ref.RunID != "" }) {
+		if note := shown[i].note; note != "" {
+			fmt.Fprintln(f.notes, render.Clean(note))
+		} else if err := f.print(ctx, a, true, f.query); err != nil {
 			return err
 		}
 	}
