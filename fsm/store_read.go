@@ -112,7 +112,13 @@ func (v *View) FiresBack(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
 
 // RunsBack yields the kept runs of a job, newest first. They are not watched.
 func (v *View) RunsBack(k model.JobKey) iter.Seq[*model.Run] {
-	return whileOf(v, k, backFrom[model.Run](v.Whole(), tableRuns, byJob, rowkey.Entered(k, math.MaxUint64, "")))
+	return v.RunsBackFrom(k, &model.Run{CreateIndex: math.MaxUint64})
+}
+
+// RunsBackFrom is like RunsBack, but begins at the position of a run, which need not exist. Only its CreateIndex and ID
+// count.
+func (v *View) RunsBackFrom(k model.JobKey, first *model.Run) iter.Seq[*model.Run] {
+	return whileOf(v, k, backFrom[model.Run](v.Whole(), tableRuns, byJob, rowkey.Entered(k, first.CreateIndex, first.ID)))
 }
 
 // Run returns the run, or nil.

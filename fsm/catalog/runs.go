@@ -189,7 +189,7 @@ func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yiel
 		if int(r.state) != state {
 			return false
 		}
-		if q.matches(r, node) && chosen(r.owner) {
+		if chosen(r.owner) && q.matches(r, node) {
 			more = yield(r)
 		}
 		return more

@@ -28,3 +28,6 @@ const (
 // BulkPageSize is the page size from which a list of runs, outcomes or audit entries omits the archive, unless it has a time
 // range. Programs that page through a whole list would otherwise receive millions of items.
 const BulkPageSize = 1000
+
+// MaxPageSize is the largest number of items in a page.
+const MaxPageSize = 10_000

@@ -13,12 +13,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// Bounds of ?per_page=.
-const (
-	// DefaultPerPage is the page size of a request that does not set one.
-	DefaultPerPage = 100
-	maxPerPage     = 10_000
-)
+// DefaultPerPage is the page size of a request that does not set one.
+const DefaultPerPage = 100
 
 // Page is ?per_page= and ?page_token=.
 type Page struct {
@@ -29,12 +25,12 @@ type Page struct {
 
 // PageOf reads the paging parameters of a listing whose keys have n parts.
 func PageOf(q url.Values, n int) (Page, error) {
-	size, err := NumberOf(q, "per_page", DefaultPerPage, maxPerPage)
+	size, err := NumberOf(q, "per_page", DefaultPerPage, api.MaxPageSize)
 	if err != nil {
 		return Page{}, err
 	}
 	if size == 0 {
-		return Page{}, respond.BadRequest("per_page=0: use a number from 1 to %d", maxPerPage)
+		return Page{}, respond.BadRequest("per_page=0: use a number from 1 to %d", api.MaxPageSize)
 	}
 	p := Page{Size: int(size)}
 	token := q.Get("page_token")

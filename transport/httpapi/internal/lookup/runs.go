@@ -20,7 +20,11 @@ func NewestRuns(v *fsm.View, q catalog.RunQuery, n int) (runs []*model.Run) {
 	if key == (model.JobKey{}) {
 		return v.Catalog().NewestRuns(q, n)
 	}
-	for run := range v.RunsBack(key) {
+	candidates := v.RunsBack(key)
+	if q.After != nil {
+		candidates = v.RunsBackFrom(key, q.After)
+	}
+	for run := range candidates {
 		if q.Matches(run) {
 			if runs = append(runs, run); len(runs) == n {
 				break

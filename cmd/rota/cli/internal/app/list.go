@@ -91,7 +91,8 @@ func EachPage[T any](limit int, fetch func(api.Page) (api.List[T], error), take 
 		if list.NextPageToken == page.Token {
 			return all, fmt.Errorf("the agent returned the page token %q twice, so the list would never end; try another agent with --addr", page.Token)
 		}
-		page.Token = list.NextPageToken
+		// A server examines every job for each page of runs or outcomes, so a long list needs large pages.
+		page.Token, page.PerPage = list.NextPageToken, min(2*page.PerPage, api.MaxPageSize)
 	}
 }
 
