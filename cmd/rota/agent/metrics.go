@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
@@ -46,6 +47,7 @@ func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 		exposeUsage(p, "rota_supervisor_", "the supervisor", used)
 	}
 	p.Gauge("go_goroutines", "Goroutines of this agent.", float64(runtime.NumGoroutine()))
+	p.Gauge("go_gc_heap_live_bytes", "Heap of this agent that was in use at its latest garbage collection.", float64(gctuner.LiveHeap()))
 }
 
 // exposeState adds what the node is at and what the cluster has before it.

@@ -183,6 +183,9 @@ type heap struct {
 	overhead  uint64 // everything else that a memory limit counts, such as stacks and fragmentation
 }
 
+// LiveHeap returns the bytes of the heap that were in use at the latest collection.
+func LiveHeap() uint64 { return readHeap().live }
+
 func readHeap() heap {
 	samples := []metrics.Sample{
 		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
