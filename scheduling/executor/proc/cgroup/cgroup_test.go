@@ -231,6 +231,9 @@ func TestSlots(t *testing.T) {
 	if c.dirs[0] != first {
 		t.Errorf("took %s, want %s again", c.dirs[0], first)
 	}
+	if got, want := c.Ref(), RefTo(first); got != want {
+		t.Errorf("the reference is %+v, want %+v", got, want)
+	}
 	if err := os.Mkdir(filepath.Join(first, "made-by-the-job"), 0o755); err != nil {
 		t.Fatal(err)
 	}

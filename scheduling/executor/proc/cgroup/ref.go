@@ -22,6 +22,9 @@ func (g *Group) Ref() Ref {
 	if g == nil || len(g.dirs) == 0 {
 		return Ref{}
 	}
+	if g.slot != nil {
+		return g.slot.ref
+	}
 	return RefTo(g.dirs[0])
 }
 

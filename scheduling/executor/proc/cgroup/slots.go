@@ -17,7 +17,7 @@ const maxSlots = 32
 // slot is a version 2 group without limits that is used again and again. It stays
 // open: to resolve names in the tree costs more than what is done there.
 type slot struct {
-	dir    string
+	ref    Ref
 	fd     int // of the directory
 	events int // of cgroup.events in it
 	// killed means that cgroup.kill was used. Some kernels (6.9 on) take what is
@@ -69,7 +69,7 @@ func openSlot(dir string) (*slot, error) {
 		unix.Close(fd)
 		return nil, err
 	}
-	return &slot{dir: dir, fd: fd, events: events}, nil
+	return &slot{ref: RefTo(dir), fd: fd, events: events}, nil
 }
 
 func (s *slot) close() {
@@ -89,7 +89,7 @@ func (s *slots) give(used *slot) (gone bool) {
 		s.free = append(s.free, used)
 		return true
 	}
-	if !remove(used.dir) {
+	if !remove(used.ref.Dir) {
 		return false
 	}
 	used.close()
@@ -112,7 +112,7 @@ func (s *slot) inspect() (populated, clean bool) {
 	var buf [128]byte
 	n, err := unix.Pread(s.events, buf[:], 0)
 	if err != nil || n == 0 {
-		return exists(s.dir), false // another process has removed it
+		return exists(s.ref.Dir), false // another process has removed it
 	}
 	events := buf[:n]
 	var st unix.Stat_t

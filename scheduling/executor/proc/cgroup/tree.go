@@ -231,7 +231,7 @@ func (t *Tree) fill(g *Group, name string, need []string, byV1 bool) error {
 		if err != nil {
 			return err
 		}
-		g.slots, g.slot, g.fd, g.dirs = t.v2.slots, s, s.fd, []string{s.dir}
+		g.slots, g.slot, g.fd, g.dirs = t.v2.slots, s, s.fd, []string{s.ref.Dir}
 	default:
 		v1 = append([]string{t.tracker()}, v1...)
 	}
