@@ -123,10 +123,12 @@ type Engine struct {
 	probed       atomic.Pointer[model.Probe]
 
 	mu       sync.Mutex
-	wake     chan struct{} // closed, and replaced, when something other than the store changed
-	attempts map[model.AttemptRef]*attempt
-	progress map[model.AttemptRef]*trackedProgress
-	busy     int // weight of what is starting or live
+	wake     chan struct{}                 // closed, and replaced, when something other than the store changed
+	attempts map[model.AttemptRef]*attempt // changed only by putAttemptLocked and deleteAttemptLocked
+	// reconciled has the elements of attempts whose field row is set, by that row.
+	reconciled map[*model.Shard]*attempt
+	progress   map[model.AttemptRef]*trackedProgress
+	busy       int // weight of what is starting or live
 	// adopting holds the attempts whose Start returned proc.ErrRepeated. They are no longer in e.attempts, but their
 	// directories and files stay in use until they have been adopted.
 	adopting map[*attempt]model.AttemptRef
@@ -173,7 +175,9 @@ type attempt struct {
 	holdUntil int64
 	// heldRound is the last round in which the log bound it to this node.
 	heldRound uint64
-	killed    bool
+	// row is the shard row with which the attempt is up to date, or nil if the next pass must examine the attempt.
+	row    *model.Shard
+	killed bool
 	// cancel ends a call of the http driver; nil for a process.
 	cancel context.CancelFunc
 	// call is set for an attempt of the xxl-job driver.
@@ -200,7 +204,7 @@ func New(cfg Config) *Engine {
 		workDirs: &workdir.Dir{Path: cfg.WorkspaceDir, NodeID: cfg.NodeID, NodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
 		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]model.AttemptRef{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
-		sweeper: outputfs.NewSweeper(cfg.OutputDir), opened: make(chan struct{}, 1),
+		sweeper: outputfs.NewSweeper(cfg.OutputDir), opened: make(chan struct{}, 1), reconciled: map[*model.Shard]*attempt{},
 	}
 }
 
@@ -268,7 +272,7 @@ func (e *Engine) adoptOne(ref model.AttemptRef, st *proc.Status) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.attempts[ref] == nil {
-		e.attempts[ref] = a
+		e.putAttemptLocked(ref, a)
 	}
 	e.watchOutput(st.OutputDir)
 }
@@ -308,7 +312,7 @@ func (e *Engine) end(ref model.AttemptRef, report *fsm.AttemptReport) {
 	a := e.attempts[ref]
 	if a == nil {
 		a = &attempt{}
-		e.attempts[ref] = a
+		e.putAttemptLocked(ref, a)
 	}
 	if a.state == starting || a.state == live {
 		e.busy -= a.weight

@@ -102,7 +102,7 @@ func (e *Engine) adoptCall(ctx context.Context, v nodestate.View, s *model.Shard
 		call.identifyIn(a.report)
 		tick.Wake(e.send)
 	}
-	e.attempts[s.Ref()] = a
+	e.putAttemptLocked(s.Ref(), a)
 	e.busy += a.weight
 	e.mu.Unlock()
 	e.watchOutput(dir)

@@ -249,7 +249,7 @@ func (e *Engine) decideAgain(ref model.AttemptRef, a *attempt) {
 	defer e.mu.Unlock()
 	if e.attempts[ref] == a && a.state == starting {
 		e.busy -= a.weight
-		delete(e.attempts, ref)
+		e.deleteAttemptLocked(ref)
 	}
 	e.wakeReconcilerLocked()
 }

@@ -53,6 +53,9 @@ func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation
 	rc.now = e.now(&rc)
 	e.round++
 	for s := range snapshot.Held() {
+		if e.stillReconciled(s) {
+			continue
+		}
 		e.noteUnclaimed(snapshot, s, &rc)
 		if e.stillAhead(s, &rc) {
 			// This is the fast path. Most attempts were armed in advance and are not due yet.
@@ -292,7 +295,7 @@ func (e *Engine) queueReport(ref model.AttemptRef, state attemptState, r fsm.Att
 	if old := e.attempts[ref]; old != nil && (old.state == starting || old.state == live) {
 		e.busy -= old.weight
 	}
-	e.attempts[ref] = &attempt{state: state, report: &r}
+	e.putAttemptLocked(ref, &attempt{state: state, report: &r})
 	e.mu.Unlock()
 	tick.Wake(e.send)
 }
@@ -319,6 +322,7 @@ func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt,
 		// The report has reached the log, so stop sending it.
 		a.report = nil
 	}
+	e.noteReconciledLocked(s, a)
 	e.mu.Unlock()
 	if kill {
 		e.kill(ctx, s.Ref(), reason, rc)
@@ -396,7 +400,7 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 				continue
 			}
 			forget = append(forget, ref.String())
-			delete(e.attempts, ref)
+			e.deleteAttemptLocked(ref)
 			if a.workDir != "" || a.adopted {
 				tick.Wake(e.workDirsChanged)
 			}

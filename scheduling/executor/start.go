@@ -89,7 +89,7 @@ func (e *Engine) admit(run *model.Run, s *model.Shard, work *workDir) *attempt {
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.attempts[s.Ref()] = a
+	e.putAttemptLocked(s.Ref(), a)
 	e.busy += s.Weight
 	return a
 }
@@ -227,7 +227,7 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 	e.mu.Lock()
 	if e.attempts[ref] == a && a.state == starting {
 		e.busy -= a.weight
-		delete(e.attempts, ref)
+		e.deleteAttemptLocked(ref)
 	}
 	// The process manager already knows the attempt from an earlier request, whose response was lost.
 	if repeated {
