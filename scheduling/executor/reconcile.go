@@ -110,9 +110,6 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 		return
 	case e.waits(run, s, rc):
 		return
-	case snapshot.Definition(s) == nil:
-		// This cannot happen, because the state keeps the job version of an active run.
-		return
 	case s.Current.Incarnation < e.cfg.Incarnation && !e.cfg.Lease.CaughtUp(snapshot.Index()):
 		// The agent has restarted, and its copy of the state may be old. This attempt may have ended long ago, so wait
 		// until the state is current.

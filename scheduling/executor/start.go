@@ -26,6 +26,10 @@ import (
 // other attempts.
 func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, base, expiry int64) {
 	definition := v.Definition(s)
+	if definition == nil {
+		// This cannot happen, because the state keeps the job version of an active run.
+		return
+	}
 	task := definition.Task
 	ref := s.Ref()
 	work := e.workDirOf(run, s, definition)

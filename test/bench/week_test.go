@@ -155,7 +155,7 @@ func flat(t *testing.T, samples []sample) {
 	}
 }
 
-func values(samples []sample, of func(sample) int) (list []int) {
+func values[S, V any](samples []S, of func(S) V) (list []V) {
 	for _, s := range samples {
 		list = append(list, of(s))
 	}
