@@ -80,7 +80,7 @@ func (h *history) parallel(v *View, r *model.Run) {
 	h.t.Helper()
 	for rt := range v.Tasks(r.ID) {
 		id, admitted := fmt.Sprint(r.CreateIndex, r.ID, "/", rt.Name), rt.Live-len(rt.Deferred)
-		if limit := parallelOf(v.Spec(r).Task(rt.Name), rt); admitted > max(limit, h.used[id]) {
+		if limit := v.parallelOf(v.Spec(r).Task(rt.Name), rt); admitted > max(limit, h.used[id]) {
 			h.t.Errorf("index %d: task %s went from %d to %d live shards, at most %d may be", v.index, id, h.used[id], admitted, limit)
 		}
 		h.used[id] = admitted

@@ -297,7 +297,7 @@ func (a *audit) task(r *model.Run, task *model.RunTask, open int) {
 	if spec := a.v.Spec(r); spec != nil {
 		s := spec.Task(task.Name)
 		a.deferred(r, task)
-		admitted, limit := open-len(task.Deferred), parallelOf(s, task)
+		admitted, limit := open-len(task.Deferred), a.v.parallelOf(s, task)
 		if r.Opened && !r.Cancelling && !r.State.Ended() && (task.State == model.TaskPending || task.State == model.TaskRunning) {
 			a.require(a.halted(r, task, s.Shards) || task.Made == task.Shards && len(task.Deferred) == 0 || admitted >= limit || a.v.uncut(s, task) || task.Throttled(),
 				"run %s: task %s holds shards back: %d of %d made, %d live", r.ID, task.Name, task.Made, task.Shards, open)

@@ -94,7 +94,7 @@ func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
 		return false
 	}
 	rt := c.Task(own.RunID, own.Task)
-	return min(len(rt.Nodes), parallelOf(c.taskOf(c.Run(own.RunID), own.Task), rt)) <= maxClaimsAtOnce
+	return min(len(rt.Nodes), c.parallelOf(c.taskOf(c.Run(own.RunID), own.Task), rt)) <= maxClaimsAtOnce
 }
 
 // hasOnlyOneNode reports whether a shard can run on only one particular node.

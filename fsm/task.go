@@ -261,7 +261,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	if t.Shards.HaltsAt(rt.Failed) {
 		return
 	}
-	limit, end := parallelOf(t, rt), rt.Shards
+	limit, end := c.parallelOf(t, rt), rt.Shards
 	uncut := c.uncut(t, rt)
 	if !run.Opened || uncut {
 		end = min(end, 1)

@@ -50,21 +50,26 @@ func (v *View) runWithTask(id, task string) (*model.Run, *model.RunTask, error) 
 }
 
 // parallelOf returns how many shards of a task may be live and not deferred.
-func parallelOf(t *model.Task, rt *model.RunTask) int {
+func (v *View) parallelOf(t *model.Task, rt *model.RunTask) int {
 	if t.Shards == nil {
 		return model.MaxLiveShards
 	}
-	limit := cmp.Or(rt.MaxParallel, t.Shards.MaxParallel)
-	if limit == 0 && t.CallsJob() {
+	limit, most := cmp.Or(rt.MaxParallel, t.Shards.MaxParallel), model.MaxLiveShards
+	switch {
+	case limit == 0 && t.CallsJob():
 		return defaultParallelCalls
+	case t.Shards.ForEachNode() && !t.CallsJob() && !t.Shards.LimitsFailures() && v.supports(model.FeatureAllNodesAtOnce):
+		// Otherwise a long task would never reach the remaining nodes. A task with max_failures keeps the lower limit,
+		// because halting it rewrites all its live shards in one entry.
+		most = model.MaxShards
 	}
-	return min(cmp.Or(limit, model.MaxLiveShards), model.MaxLiveShards)
+	return min(cmp.Or(limit, most), most)
 }
 
 // fitParallel puts a task, with as many shards waiting for a node as its max_parallel allows.
 func fitParallel(c *change, run *model.Run, rt *model.RunTask, at model.Time) {
 	if t := c.taskOf(run, rt.Name); rt.Live > 0 && run.Opened && !run.Cancelling {
-		deferSurplus(c, rt, parallelOf(t, rt))
+		deferSurplus(c, rt, c.parallelOf(t, rt))
 		makeShards(c, run, t, rt, at)
 	}
 	c.putTask(rt)
@@ -98,7 +103,7 @@ func deferShard(c *change, rt *model.RunTask, s model.Shard) {
 func requeue(c *change, s *model.Shard) {
 	if run := c.Run(s.RunID); c.supports(model.FeatureDeferredShards) && !run.Cancelling {
 		rt := *c.Task(s.RunID, s.Task)
-		if rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) || c.isHalted(run, &rt) && !mayHaveBegun(s) {
+		if rt.Live-len(rt.Deferred) > c.parallelOf(c.taskOf(run, s.Task), &rt) || c.isHalted(run, &rt) && !mayHaveBegun(s) {
 			s.Deferred, rt.Deferred = true, slices.Clone(rt.Deferred)
 			deferShard(c, &rt, *s)
 			c.putTask(&rt)
@@ -110,7 +115,7 @@ func requeue(c *change, s *model.Shard) {
 
 // admitDeferred lets deferred shards wait for a node, from that place in the queue, up to the limit.
 func admitDeferred(c *change, t *model.Task, rt *model.RunTask, line, at model.Time) {
-	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < parallelOf(t, rt) {
+	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < c.parallelOf(t, rt) {
 		s := *c.Shard(rt.RunID, rt.Name, rt.Deferred[0])
 		s.Deferred, s.Line = false, max(s.Line, line)
 		admitShard(c, t, rt, &s, at)

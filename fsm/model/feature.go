@@ -472,4 +472,6 @@ const (
 	FeatureRunners Feature = 11
 	// FeatureTaskDefaults allows timeout and env in the defaults of a namespace.
 	FeatureTaskDefaults Feature = 11
+	// FeatureAllNodesAtOnce lets a per_node task have more than MaxLiveShards live shards.
+	FeatureAllNodesAtOnce Feature = 11
 )

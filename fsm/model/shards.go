@@ -195,7 +195,7 @@ const (
 	// MaxRunShards is the maximum total number of shards in a run.
 	MaxRunShards = 50_000
 	// MaxLiveShards is the maximum number of shards of one task that have been created and have not ended. It keeps the
-	// cost of a log entry low for tasks with many shards.
+	// cost of a log entry low for tasks with many shards. Most per_node tasks may have one on every node.
 	MaxLiveShards = 2048
 	MaxItems      = 10_000
 	MaxItemBytes  = 1 << 20

@@ -87,7 +87,7 @@ func updateParallel(a *app.App, cmd *cobra.Command, client *api.Client, before *
 	if err != nil {
 		return err
 	}
-	limit := fmt.Sprintf("at most %d of its shards at once", min(n, model.MaxLiveShards))
+	limit := fmt.Sprintf("at most %d of its shards at once", n)
 	if n == 0 {
 		limit = "as many of its shards at once as its job allows"
 	}
