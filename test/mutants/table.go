@@ -21,5 +21,6 @@ type edit struct{ file, old, new string }
 func mutants() []mutant {
 	return slices.Concat(stateMutants, storeMutants, raftMutants, leaderMutants, startMutants, processMutants, apiMutants, answerMutants,
 		alertMutants, handlerMutants, importMutants, nodeMutants, scalingMutants, lostNodeMutants, operationsMutants, originMutants, followerMutants, madeUpMutants, teamMutants,
+		plannerMutants,
 		loadMutants, doneMutants, workerMutants, pipelineMutants, outageMutants, runtimeDefaultMutants, jobDefaultMutants, scriptMutants)
 }

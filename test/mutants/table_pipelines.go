@@ -137,7 +137,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "absent-node-fails", breaks: "a node that becomes absent after the cut fails its task.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/leader/placement/plan.go", `absence := cluster.whyLeftOut(s)`, `absence := ""`}},
+		edits:   []edit{{"scheduling/leader/placement/plan.go", `absence := c.whyLeftOut(s)`, `absence := ""`}},
 		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling/leader",
 	},
 	{
@@ -155,7 +155,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "gate-keeps-its-cut", breaks: "a run waits for the drained nodes of its cut.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/leader/placement/plan.go", `s.Uncut || cluster.mustCutAgain(s, rules)`, `s.Uncut`}},
+		edits:   []edit{{"scheduling/leader/placement/plan.go", `s.Uncut || c.mustCutAgain(s, rules)`, `s.Uncut`}},
 		test:    "^TestAGateWithoutNodesIsCutAgain$", in: "./scheduling/leader",
 	},
 	{
