@@ -16,10 +16,32 @@ func memberLimit(limit int) connLimit {
 	return connLimit{all: 2 * limit, perHost: max(1, limit*3/4)}
 }
 
+// workerLimit is that of the workers that are connecting, where others may make limit connections. After an outage, all
+// workers connect at once. If they had to share the limit of other clients, each would evict one whose handshake or
+// registration was under way, and hardly any would finish.
+func workerLimit(limit int) connLimit { return connLimit{all: 4 * limit, perHost: 2 * limit} }
+
+// connClass says against which limit a connection counts.
+type connClass int
+
+const (
+	ofStranger connClass = iota
+	ofMember
+	// ofWorker is the class of a connection that has asked for the worker protocol, until the worker is admitted.
+	ofWorker
+	connClasses
+)
+
+// hostClass identifies the connections of one host that share a limit.
+type hostClass struct {
+	host  string
+	class connClass
+}
+
 // connSet bounds connections, in all and by remote host, and closes what is
 // left of them at the end.
 type connSet struct {
-	limits [2]connLimit // of strangers and members
+	limits [connClasses]connLimit
 	// member reports whether a host is one of the cluster's: its connections have limits of their
 	// own, so that callers from elsewhere cannot keep them out.
 	member func(host string) bool
@@ -30,14 +52,13 @@ type connSet struct {
 	mu     sync.Mutex
 	uses   uint64 // the latest lastUsed
 	conns  map[net.Conn]*openConn
-	byHost map[string]int
-	counts [2]int // as limits
+	byHost map[hostClass]int
+	counts [connClasses]int
 	closed bool
 }
 
 type openConn struct {
-	host   string
-	member int // an index of limits and counts
+	hostClass
 	secure bool
 	connUse
 }
@@ -47,22 +68,45 @@ func newConnSet(strangers, members connLimit, member func(string) bool) *connSet
 	if member == nil {
 		member = func(string) bool { return false }
 	}
-	return &connSet{limits: [2]connLimit{strangers, members}, member: member, conns: make(map[net.Conn]*openConn), byHost: make(map[string]int)}
+	return &connSet{
+		limits: [...]connLimit{strangers, members, workerLimit(strangers.all)},
+		member: member, conns: make(map[net.Conn]*openConn), byHost: make(map[hostClass]int),
+	}
 }
 
 // add reports whether there is room for the connection.
 func (s *connSet) add(c net.Conn) bool {
-	open := &openConn{host: remoteHost(c)}
+	open := &openConn{hostClass: hostClass{host: remoteHost(c)}}
 	if s.member(open.host) {
-		open.member = 1
+		open.class = ofMember
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	limit := s.limits[open.member]
+	return s.addLocked(c, open)
+}
+
+// moveToWorkers makes a connection count as that of a worker. It closes the connection if there is no room.
+func (s *connSet) moveToWorkers(c net.Conn) {
+	c = acceptedConn(c)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	open := s.conns[c]
+	if open == nil {
+		return
+	}
+	s.removeLocked(c)
+	open.class = ofWorker
+	if !s.addLocked(c, open) {
+		c.Close()
+	}
+}
+
+func (s *connSet) addLocked(c net.Conn, open *openConn) bool {
+	limit := s.limits[open.class]
 	if s.closed {
 		return false
 	}
-	if s.counts[open.member] >= limit.all || s.byHost[open.host] >= limit.perHost {
+	if s.counts[open.class] >= limit.all || s.byHost[open.hostClass] >= limit.perHost {
 		victim := s.victimFor(open)
 		if victim == nil {
 			return false
@@ -73,8 +117,8 @@ func (s *connSet) add(c net.Conn) bool {
 	s.uses++
 	open.lastUsed = s.uses
 	s.conns[c] = open
-	s.counts[open.member]++
-	s.byHost[open.host]++
+	s.counts[open.class]++
+	s.byHost[open.hostClass]++
 	return true
 }
 
@@ -102,9 +146,10 @@ func (s *connSet) removeLocked(c net.Conn) {
 		return
 	}
 	delete(s.conns, c)
-	s.counts[open.member]--
-	if s.byHost[open.host]--; s.byHost[open.host] == 0 {
-		delete(s.byHost, open.host)
+	s.counts[open.class]--
+	s.byHost[open.hostClass]--
+	if s.byHost[open.hostClass] == 0 {
+		delete(s.byHost, open.hostClass)
 	}
 }
 

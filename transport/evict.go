@@ -98,17 +98,17 @@ func MarkRequest(r *http.Request, authenticated bool) {
 	}
 }
 
-// victimFor returns the connection to close so that a new one fits, or nil. It prefers connections that have never
-// authenticated, then the host with the most connections, then the connection that has been unused for longest. The
+// victimFor returns the connection to close so that a new one of its class fits, or nil. It prefers connections that have
+// never authenticated, then the host with the most connections, then the connection that has been unused for longest. The
 // caller holds s.mu.
 func (s *connSet) victimFor(next *openConn) (victim net.Conn) {
-	if !s.evicts || next.member != 0 {
+	if !s.evicts || next.class == ofMember {
 		return nil
 	}
-	hostIsFull := s.byHost[next.host] >= s.limits[0].perHost
+	hostIsFull := s.byHost[next.hostClass] >= s.limits[next.class].perHost
 	var worst *openConn
 	for c, open := range s.conns {
-		if open.serving > 0 || open.member != 0 || hostIsFull && open.host != next.host {
+		if open.serving > 0 || open.class != next.class || hostIsFull && open.host != next.host {
 			continue
 		}
 		if worst == nil || s.compareVictims(open, worst) < 0 {
@@ -121,7 +121,7 @@ func (s *connSet) victimFor(next *openConn) (victim net.Conn) {
 func (s *connSet) compareVictims(a, b *openConn) int {
 	switch {
 	case a.authenticated == b.authenticated:
-		return cmp.Or(cmp.Compare(s.byHost[b.host], s.byHost[a.host]), cmp.Compare(a.lastUsed, b.lastUsed))
+		return cmp.Or(cmp.Compare(s.byHost[b.hostClass], s.byHost[a.hostClass]), cmp.Compare(a.lastUsed, b.lastUsed))
 	case b.authenticated:
 		return -1
 	}

@@ -101,14 +101,16 @@ func (l *Link) ShowPeople(key *clusterkey.PublicKey) {
 	l.workers.Store(&workerAccess{pin: key.Pin(), config: key.ForWorkers()})
 }
 
-// server answers by the name and the protocol that are asked for. workers is nil if workers are not served.
-func (l *Link) server(workers WorkerHandler) *tls.Config {
+// server answers by the name and the protocol that are asked for. workers is nil if workers are not served. Otherwise
+// set holds the connections.
+func (l *Link) server(workers WorkerHandler, set *connSet) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12,
 		GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 			people := l.people.Load()
 			switch {
 			case workers != nil && slices.Contains(hello.SupportedProtos, clusterkey.WorkerProtocol):
+				set.moveToWorkers(hello.Conn)
 				return l.forWorker(hello, workers), nil
 			case hello.ServerName == clusterkey.NodeName:
 				return l.node, nil

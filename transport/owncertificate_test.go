@@ -36,7 +36,7 @@ func TestWhoGetsTheOwnCertificate(t *testing.T) {
 			t.Fatal(err)
 		}
 		link := NewLink(newRing(t), &tls.Certificate{Certificate: [][]byte{der}, PrivateKey: private})
-		config, err := link.server(nil).GetConfigForClient(&c.hello)
+		config, err := link.server(nil, nil).GetConfigForClient(&c.hello)
 		if got := config == link.own.config; err != nil || got != c.want {
 			t.Errorf("%s: gets the own certificate: %t, want %t (error: %v)", name, got, c.want, err)
 		}

@@ -72,7 +72,7 @@ type sniffListener struct {
 }
 
 func newSniffListener(next net.Listener, link *Link, workers WorkerHandler, set *connSet, timeout time.Duration) *sniffListener {
-	s := &sniffListener{Listener: next, link: link, server: link.server(workers), set: set, timeout: timeout, ready: make(chan net.Conn), failed: make(chan error)}
+	s := &sniffListener{Listener: next, link: link, server: link.server(workers, set), set: set, timeout: timeout, ready: make(chan net.Conn), failed: make(chan error)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	return s
 }

@@ -11,7 +11,7 @@ import (
 // WorkerHandler serves the connections that workers make to the HTTP port. They use TLS, but not HTTP.
 type WorkerHandler interface {
 	// ServeWorker serves a connection whose handshake is complete, and returns when it has ended. Until the handler calls
-	// admitted, the connection counts against the server's limits like that of any unknown client. After that, the
+	// admitted, the connection counts against the server's limit for connecting workers. After that, the
 	// handler must limit such connections itself, and close them before the server shuts down.
 	ServeWorker(conn *tls.Conn, admitted func())
 	// ForeignWorker is called when a worker expects another cluster. The worker will abort the handshake.

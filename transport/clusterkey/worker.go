@@ -75,6 +75,8 @@ func workerID(public any) (string, error) {
 func (k *WorkerKey) Client(pin string) *tls.Config {
 	config := Pinned(pin)
 	config.ServerName, config.NextProtos = pin+workerDomain, []string{WorkerProtocol}
+	// With the default list, each handshake also generates a P-384 key, which is a third of its cost and is never used.
+	config.CurvePreferences = []tls.CurveID{tls.X25519MLKEM768, tls.X25519}
 	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &k.cert, nil }
 	return config
 }
