@@ -35,6 +35,8 @@ type fleet struct {
 	cluster *cluster.Cluster
 	dir     string
 	workers []*simWorker
+	// registrations is the total that recordRegistrations has seen.
+	registrations int
 
 	mu     sync.Mutex
 	starts []simStart
@@ -49,8 +51,10 @@ type simStart struct {
 type simWorker struct {
 	fleet       *fleet
 	name, token string
-	agent       *agent.Worker
-	processes   *simProcesses
+	// address is the source of its connections, which servers limit for each host.
+	address   net.IP
+	agent     *agent.Worker
+	processes *simProcesses
 	// cut drops everything that the worker sends and receives.
 	cut atomic.Bool
 }
@@ -88,7 +92,7 @@ func (f *fleet) each(workers []*simWorker, do func(*simWorker) error) {
 func (f *fleet) grow(size int, token func(i int) string) {
 	old := len(f.workers)
 	for i := old; i < size; i++ {
-		w := &simWorker{fleet: f, name: fmt.Sprintf("sim-%04d", i), token: token(i)}
+		w := &simWorker{fleet: f, name: fmt.Sprintf("sim-%04d", i), token: token(i), address: net.IPv4(127, 200, byte(i/250), byte(1+i%250))}
 		w.processes = &simProcesses{fleet: f, known: map[string]*simProcess{}}
 		f.workers = append(f.workers, w)
 	}
@@ -124,7 +128,7 @@ func (w *simWorker) dial(ctx context.Context, network, addr string) (net.Conn, e
 		<-ctx.Done()
 		return nil, ctx.Err()
 	}
-	conn, err := new(net.Dialer).DialContext(ctx, network, addr)
+	conn, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: w.address}}).DialContext(ctx, network, addr)
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,11 +17,11 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// TestSimulatedWorkers measures three real servers with simulated workers: 2,000 at full size, or as many as
+// TestSimulatedWorkers measures three real servers with simulated workers: 5,000 at full size, or as many as
 // ROTA_WORKERS says. Every fourth worker is in the site that is cut off later.
 func TestSimulatedWorkers(t *testing.T) {
 	given, _ := strconv.Atoi(os.Getenv("ROTA_WORKERS"))
-	workers := cmp.Or(given, size(2000, 20))
+	workers := cmp.Or(given, size(5000, 20))
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
 	near, far := c.JoinToken("near", "--namespace", "*", "--label", "site=near"), c.JoinToken("far", "--namespace", "*", "--label", "site=far")
 	f := newFleet(t, c)
@@ -28,16 +29,20 @@ func TestSimulatedWorkers(t *testing.T) {
 		began := time.Now()
 		f.grow(n, func(i int) string { return []string{far, near, near, near}[i%4] })
 		f.awaitContact(f.workers, 0)
-		t.Logf("%d workers have enrolled, the latest within %s", n, time.Since(began).Round(time.Millisecond))
+		current.recordTime(t, f.label("enrolling the new ones"), time.Since(began))
 		f.measureIdle()
+		f.recordRegistrations("enrolled")
 	}
 	run := f.measurePerNode()
+	f.recordRegistrations("after the per_node tasks")
 	f.measureLoss("leader", c.Leader())
 	f.measureLoss("relay", c.Followers()[0])
-	if starts := len(f.startsOf("long")); starts != f.busyWorkers() {
-		t.Errorf("the running job was started %d times on %d workers", starts, f.busyWorkers())
+	f.recordRegistrations("after two servers were killed")
+	if starts := len(f.startsOf("long")); starts != workers {
+		t.Errorf("the running job was started %d times on %d workers", starts, workers)
 	}
 	f.measureRestart()
+	f.recordRegistrations("all restarted at once")
 	if _, err := c.Client(0).CancelRun(t.Context(), run); err != nil {
 		t.Fatal(err)
 	}
@@ -49,8 +54,18 @@ func (f *fleet) label(what string) string {
 	return fmt.Sprintf("%d simulated workers: %s", len(f.workers), what)
 }
 
-// busyWorkers returns on how many workers a per_node task runs at the same time.
-func (f *fleet) busyWorkers() int { return min(len(f.workers), model.MaxLiveShards) }
+var repeatedRegistration = regexp.MustCompile(`msg="node registered".* peer=sim-`)
+
+// recordRegistrations records how often workers have had to register again since the previous call, because their leases
+// were revoked.
+func (f *fleet) recordRegistrations(when string) {
+	total := 0
+	for _, n := range f.cluster.Nodes {
+		total += len(repeatedRegistration.FindAllString(n.Log(), -1))
+	}
+	current.record(f.t, f.label(when+", repeated registrations"), float64(total-f.registrations), whole)
+	f.registrations = total
+}
 
 // awaitSessions returns when every worker has a primary and a standby.
 func (f *fleet) awaitSessions() {
@@ -127,13 +142,9 @@ func (f *fleet) runPerNode(name string, runsFor time.Duration) (string, time.Dur
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := len(f.workers)
-	if runsFor > 0 {
-		want = f.busyWorkers()
-	}
 	var starts []simStart
 	gently(t, "a start on every worker", func() error {
-		if starts = f.startsOf(name); len(starts) < want {
+		if starts = f.startsOf(name); len(starts) < len(f.workers) {
 			return fmt.Errorf("%d so far", len(starts))
 		}
 		return nil
