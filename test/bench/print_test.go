@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -34,9 +35,9 @@ func TestLargeOutput(t *testing.T) {
 		b.record(t, name+": against a pipe to a file", took.Seconds()/piped.Seconds(), factor)
 
 		b.recordSpread(t, "runs on an idle node: delay", latenessOfTicks(t, c))
-		b.timeCLI(t, c, "run", endless.Name)
+		id, _ := b.timeCLI(t, c, "run", "--quiet", endless.Name)
 		b.recordSpread(t, "runs beside 4 tasks that print without end: delay", latenessOfTicks(t, c))
-		b.timeCLI(t, c, "cancel", endless.Name)
+		b.timeCLI(t, c, "cancel", strings.TrimSpace(id))
 	})
 }
 
