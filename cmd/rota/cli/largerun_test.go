@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"strings"
@@ -32,6 +33,8 @@ func TestOutputOfShardsIsRequestedTogether(t *testing.T) {
 		for _, perNode := range []bool{false, true} {
 			var requests atomic.Int32
 			allArrived := make(chan struct{})
+			patience, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+			t.Cleanup(cancel)
 			serve(t, map[string]http.HandlerFunc{
 				"GET /v1/runs/{id}": answer(200, runOfShards(shards, perNode)),
 				"GET /v1/runs/" + waitingID + "/logs": func(w http.ResponseWriter, r *http.Request) {
@@ -40,7 +43,7 @@ func TestOutputOfShardsIsRequestedTogether(t *testing.T) {
 					}
 					select {
 					case <-allArrived:
-					case <-time.After(10 * time.Second):
+					case <-patience.Done():
 						refuse(400, api.CodeBadRequest, "the other shards were not requested")(w, r)
 						return
 					}
