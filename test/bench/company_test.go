@@ -107,6 +107,7 @@ func newCompany(t *testing.T, jobs int) *company {
 	for _, name := range []string{"sam", "kim"} {
 		c.tokens[name] = strings.TrimSpace(c.rota("admin", "token create "+name+" --role runner --job default/restart --group support"))
 	}
+	c.rota("admin", "run failing")
 	var triggers errgroup.Group
 	triggers.SetLimit(32)
 	for i := range 10 * jobs {

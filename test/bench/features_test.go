@@ -39,7 +39,7 @@ var uses = []use{
 	{"kim", "reject restart", awaitApproval},
 	{"admin", "update restart --latest", startOutdatedRun},
 	{"admin", "cancel restart", nil},
-	{"admin", "retry failing", failOnce},
+	{"admin", "retry failing", awaitIdle},
 	{"admin", "run --node-label role=web -- /bin/echo up", awaitIdle},
 	{"admin", `POST /v1/commands/plan {"args":["uptime"],"nodes":{"labels":{"role":"web"}}}`, nil},
 	{"admin", "node label web0 canary=yes", nil},
@@ -146,11 +146,6 @@ func startOutdatedRun(c *company) {
 	}
 	job.Spec.Description = "changed"
 	put(c.t, c.Client(0), []model.JobSpec{*job.Spec})
-}
-
-func failOnce(c *company) {
-	c.rota("admin", "run failing -q")
-	awaitIdle(c)
 }
 
 func removeBackup(c *company) { _ = os.Remove(c.file + ".backup") } // the first round has none
