@@ -160,7 +160,7 @@ var parameters = map[string]parameter{
 	"stream":          {oneOf(logStreams), "The output stream to return. Defaults to both."},
 	"state:shard":     {"", "Omit the shards in other states."},
 	"subject":         {"", "Select only changes whose subject, such as the name of a job, contains this string."},
-	"summary":         {false, "Add a summary to each task that has more than 20 shards, and list at most 20 of each kind: with the same state, with or without output, and with or without a called run."},
+	"summary":         {false, "Add a summary to each task of more than 20 shards, and list at most 20 of each kind: with the same state, with or without output, and with or without a called run."},
 	"tail":            {int64(0), "Begin this many bytes before the end of the output."},
 	"task":            {"", "The name of the task. It is required if the run has several tasks."},
 	"started_by":      {"", "Select only runs that this person or token has started, or \"job NAME\", \"node NAME\", schedule or repeat."},

@@ -23,7 +23,7 @@ func readNumbers(t *testing.T, n int, limit int32) (seconds, requests int) {
 				return 0, &api.StatusError{Code: api.CodeBusy}
 			}
 			defer open.Add(-1)
-			time.Sleep(time.Second)
+			<-time.After(time.Second) // in the virtual time of synctest
 			return key, nil
 		}
 		var keys, got []int

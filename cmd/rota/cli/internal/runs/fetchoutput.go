@@ -30,9 +30,11 @@ func (f *follower) withOutput(ctx context.Context, attempts []attempt, wanted fu
 			}
 		}
 		i := 0
-		for fetched := range app.ReadAhead(ctx, needed, f.fetch) {
+		for fetched, err := range app.ReadAhead(ctx, needed, f.fetch) {
 			a := attempts[i]
-			a.fetched = fetched
+			if err == nil {
+				a.fetched = fetched
+			}
 			if !yield(i, a) {
 				return
 			}

@@ -171,11 +171,11 @@ type searchScope struct {
 func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScope, queue chan<- *attemptSearch) error {
 	attempts := slices.DeleteFunc(new(follower).attemptsOf(run), func(a attempt) bool { return scope.depth == 0 && !s.wants(a) || a.unstarted != "" })
 	i := 0
-	for found := range app.ReadAhead(ctx, attempts, s.searchSmall) {
+	for found, aheadErr := range app.ReadAhead(ctx, attempts, s.searchSmall) {
 		a := attempts[i]
 		i++
-		search := &attemptSearch{attempt: a, lines: found}
-		if found == nil {
+		search, isDone := &attemptSearch{attempt: a, lines: found}, aheadErr == nil && found != nil
+		if !isDone { // the search in its turn reports any error
 			search.lines = make(chan api.LogLine, searchAhead)
 		}
 		if scope.named {
@@ -195,7 +195,7 @@ func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScop
 				}
 			}
 			close(search.lines)
-		} else if found == nil {
+		} else if !isDone {
 			go s.run(ctx, search)
 		}
 		select {
