@@ -34,8 +34,9 @@ const (
 	maxErrorBody  = 1 << 20
 )
 
-// ParallelReads is the number of concurrent requests for which a client keeps its connections open. It is less than the
-// number of streams of output that a server allows for one token.
+// ParallelReads is the number of concurrent requests for which a client keeps its connections open. A server may allow
+// fewer, because it limits the streams of output for each worker and for each token, and the rate of a token. A caller
+// that sends this many must therefore expect [CodeBusy] and [CodeRateLimited], and repeat those requests.
 const ParallelReads = 48
 
 // Constants of the HTTP protocol.

@@ -37,7 +37,7 @@ func ReadAhead[K, V any](ctx context.Context, keys []K, read func(context.Contex
 			}
 			r := <-begun[0]
 			begun = begun[1:]
-			if code := api.ErrorCode(r.err); code == api.CodeRateLimited || code == api.CodeBusy {
+			if IsThrottled(r.err) {
 				window = min(window, max(r.window/2, 1))
 				reads.Wait()
 				r.value, r.err = read(ctx, key)

@@ -64,6 +64,8 @@ type follower struct {
 	// firstStarting has, by node ID, when a request for output was first refused because a node had not caught up. The
 	// entry is removed when that output arrives. The entry for anyNode is removed when any output arrives.
 	firstStarting map[string]time.Time
+	// throttled is shared with the followers of hosts. It is nil until throttleWait is called.
+	throttled *app.ThrottleWait
 }
 
 // errIncomplete: not all of the output that was asked for could be printed.
@@ -297,7 +299,7 @@ func (f *follower) copy(out io.Writer, body io.Reader) error {
 }
 
 // open requests the output of an attempt. It tries again while an agent may only be restarting: for restartGrace in all
-// for each node, or for app.RetryTimeout if the command follows the run.
+// for each node, or for app.RetryTimeout if the command follows the run. It also repeats a throttled request.
 func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnreachable func()) (io.ReadCloser, error) {
 	f.beginWait(a.nodeID, q.Follow)
 	noteStarting := sync.OnceFunc(func() {
@@ -305,6 +307,9 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 	})
 	for since, began := q.Since, f.now(); ; q.Since = keepSince(since, began, f.now()) {
 		body, err := f.client.Logs(ctx, a.ref.RunID, q)
+		if f.throttleWait().Retry(ctx, err) {
+			continue
+		}
 		if err == nil {
 			delete(f.firstAsked, a.nodeID)
 			delete(f.firstStarting, a.nodeID)
@@ -312,9 +317,9 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 			return body, nil
 		}
 		answered, waited := errors.As(err, new(*api.StatusError)), time.Since(f.firstAsked[a.nodeID])
-		isBusy := api.ErrorCode(err) == api.CodeBusy // possibly with the output that is being read ahead
 		starting := q.Follow && f.waitsForStart(a.nodeID, err)
-		if !api.Temporary(err) || (answered && a.ended && !starting && !isBusy) || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {
+		isFinal := !api.Temporary(err) || app.IsThrottled(err) || (answered && a.ended && !starting)
+		if isFinal || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {
 			return nil, err
 		}
 		if starting && f.now().Sub(f.firstStarting[a.nodeID]) > restartGrace {
@@ -326,6 +331,13 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 			return nil, ctx.Err()
 		}
 	}
+}
+
+func (f *follower) throttleWait() *app.ThrottleWait {
+	if f.throttled == nil {
+		f.throttled = new(app.ThrottleWait)
+	}
+	return f.throttled
 }
 
 // beginWait records when a node is asked for output. Unless restart is set, an earlier wait for the node continues.

@@ -154,6 +154,7 @@ func (p *hostPrinter) print(ctx context.Context, a attempt, inTurn bool, q api.L
 // forHost returns a follower that may run concurrently with f. The caller sets its writers.
 func (f *follower) forHost() *follower {
 	h := &follower{client: f.client, screen: f.screen, raw: f.raw, standalone: f.standalone, quiet: f.quiet, now: f.now, printCalled: f.printCalled, ofHost: true}
+	h.throttled = f.throttleWait()
 	h.reset()
 	return h
 }

@@ -38,6 +38,7 @@ type logSearch struct {
 	notes  io.Writer
 	// clean removes control characters for a terminal, and asJSON prints an object for each line.
 	clean, asJSON bool
+	throttled     app.ThrottleWait
 
 	// matched counts lines, and truncated the attempts that printed more than their output_limit.
 	matched, truncated int
@@ -144,7 +145,7 @@ func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.
 // start begins the search of each attempt, and queues it for printing.
 func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue chan<- *attemptSearch) error {
 	for _, id := range runs {
-		run, _, err := s.client.Run(ctx, id, api.Read{})
+		run, err := s.getRun(ctx, id)
 		if ofJob && api.ErrorCode(err) == api.CodeNotFound {
 			continue // it has just left the history
 		}
@@ -156,6 +157,16 @@ func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue 
 		}
 	}
 	return nil
+}
+
+// getRun reads a run, and repeats the request if it is throttled.
+func (s *logSearch) getRun(ctx context.Context, id string) (api.Run, error) {
+	for {
+		run, _, err := s.client.Run(ctx, id, api.Read{})
+		if !s.throttled.Retry(ctx, err) {
+			return run, err
+		}
+	}
 }
 
 // searchScope describes how the search has reached a run.
@@ -189,7 +200,8 @@ func (s *logSearch) startRun(ctx context.Context, run *api.Run, scope searchScop
 		if a.calledRun != "" && scope.depth <= model.MaxCallDepth {
 			inner := searchScope{named: true, depth: scope.depth + 1, host: cmp.Or(a.host, scope.host)}
 			var called api.Run
-			if called, _, search.err = s.client.Run(ctx, a.calledRun, api.Read{}); search.err == nil {
+			called, search.err = s.getRun(ctx, a.calledRun)
+			if search.err == nil {
 				if err := s.startRun(ctx, &called, inner, queue); err != nil {
 					return err
 				}
@@ -241,16 +253,25 @@ func (s *logSearch) search(ctx context.Context, ref model.AttemptRef, take func(
 	return s.client.SearchLogs(ctx, ref.RunID, q, take)
 }
 
+// run searches an attempt in its turn. It repeats a throttled search, unless that would deliver a line twice.
 func (s *logSearch) run(ctx context.Context, search *attemptSearch) {
 	defer close(search.lines)
-	search.err = s.search(ctx, search.ref, func(line api.LogLine) error {
+	delivered := false
+	deliver := func(line api.LogLine) error {
+		delivered = true
 		select {
 		case search.lines <- line:
 			return nil
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-	})
+	}
+	for {
+		search.err = s.search(ctx, search.ref, deliver)
+		if (delivered && app.IsThrottled(search.err)) || !s.throttled.Retry(ctx, search.err) {
+			return
+		}
+	}
 }
 
 // print writes the matches of one attempt. It returns only errors that would recur for the other attempts.

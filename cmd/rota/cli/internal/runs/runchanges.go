@@ -20,7 +20,7 @@ const (
 )
 
 // readRun reads a run once there is something newer than read.After, or read.Wait has passed. While the agent cannot be
-// reached it tries again, up to app.RetryTimeout.
+// reached or throttles the request, it tries again, up to app.RetryTimeout.
 func readRun(ctx context.Context, client *api.Client, id string, part api.RunPart, read api.Read) (api.Run, uint64, error) {
 	deadline := time.Now().Add(app.RetryTimeout)
 	for {
@@ -31,7 +31,7 @@ func readRun(ctx context.Context, client *api.Client, id string, part api.RunPar
 		if read.After > 0 && api.ErrorCode(err) == api.CodeNotFound {
 			return run, index, runIsGone(id)
 		}
-		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
+		if err == nil || (!api.Temporary(err) && !app.IsThrottled(err)) || ctx.Err() != nil || time.Now().After(deadline) {
 			return run, index, err
 		}
 		if !tick.Sleep(ctx, app.PollInterval) {
