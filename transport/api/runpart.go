@@ -25,12 +25,14 @@ type RunPart struct {
 	// whose current attempts have taken longest.
 	Limit   int
 	Slowest bool
-	// Summary adds a summary to each task that has more than ListedShards shards. Such a task then lists at most that many
-	// shards of each kind: with the same state, with or without output, and with or without a called run.
+	// Summary adds a summary of all its shards to each task that has more than ListedShards. Unless Limit is set, such a
+	// task then lists at most that many of the selected shards of each kind: with the same state, with or without output,
+	// and with or without a called run.
 	Summary bool
 	// ChangedSince, if it is not 0, is the index of an earlier response. It omits the shards that have not changed since,
 	// except those that run and the first 100 that have not ended. It also omits the tasks without such shards that wait
-	// for other tasks or have ended, except Task. It has no effect once the run has ended.
+	// for other tasks or have ended, except Task. It has no effect once the run has ended. It cannot be combined
+	// with Limit or Summary.
 	ChangedSince uint64
 	// UntilEnd omits all tasks until the run has ended, and makes a blocking read wait for that end.
 	UntilEnd bool

@@ -50,7 +50,8 @@ var parameters = map[string]parameter{
 	"partial":      {false, "Restore a scheduled backup although the request does not include its archive files."},
 	"catch_up":     {false, "Apply the jobs' misfire policies to the times that have been due since the backup, instead of skipping these times."},
 	"changed_since": {int64(0), "The X-Rota-Index of an earlier response. Omit the shards that have not changed since, except those that run and the first 100 that have not ended. " +
-		"Also omit the tasks without such shards that wait for other tasks or have ended, except the one in task. This has no effect once the run has ended."},
+		"Also omit the tasks without such shards that wait for other tasks or have ended, except the one in task. This has no effect once the run has ended. " +
+		"It cannot be combined with limit or summary."},
 	"consistent":      {false, "Read from the leader, after a quorum has confirmed its leadership."},
 	decode.DryRun:     {false, "Return the result that the request would have, without changing anything."},
 	"app":             {"", "List only the executors of this app."},
@@ -160,7 +161,7 @@ var parameters = map[string]parameter{
 	"stream":          {oneOf(logStreams), "The output stream to return. Defaults to both."},
 	"state:shard":     {"", "Omit the shards in other states."},
 	"subject":         {"", "Select only changes whose subject, such as the name of a job, contains this string."},
-	"summary":         {false, "Add a summary to each task of more than 20 shards, and list at most 20 of each kind: with the same state, with or without output, and with or without a called run."},
+	"summary":         {false, "Add a summary of all its shards to each task that has more than 20. Without limit, list at most 20 selected shards of each kind: with the same state, with or without output, and with or without a called run."},
 	"tail":            {int64(0), "Begin this many bytes before the end of the output."},
 	"task":            {"", "The name of the task. It is required if the run has several tasks."},
 	"started_by":      {"", "Select only runs that this person or token has started, or \"job NAME\", \"node NAME\", schedule or repeat."},

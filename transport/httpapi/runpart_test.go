@@ -82,7 +82,7 @@ func TestPartsOfARun(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", query, got, want)
 		}
 	}
-	for _, query := range []string{"shard=-1", "changed_since=x", "until_end=maybe", "state=done", "limit=-1"} {
+	for _, query := range []string{"shard=-1", "changed_since=x", "until_end=maybe", "state=done", "limit=-1", "changed_since=1&limit=1", "changed_since=1&summary"} {
 		wantError(t, w.call("GET", "/v1/runs/"+id+"?"+query, nil), http.StatusBadRequest, api.CodeBadRequest)
 	}
 }
@@ -141,5 +141,16 @@ func TestSummaryDescribesTheOmittedShards(t *testing.T) {
 	}
 	if got := w.listed(id, "state=succeeded&slowest&limit=2"); got != "main:57,58 partial" {
 		t.Errorf("the slowest shards are %q", got)
+	}
+	for _, filter := range []string{"shard=50", "slowest&limit=5", "slowest&limit=30", "node=n1&limit=15"} {
+		if got, want := w.listed(id, "summary&"+filter), w.listed(id, filter); got != want {
+			t.Errorf("summary&%s: got %q, want %q", filter, got, want)
+		}
+		if diff := cmp.Diff(task.Summary, get[api.Run](w, "/v1/runs/"+id+"?summary&"+filter).Tasks[0].Summary); diff != "" {
+			t.Errorf("%s changes the summary: %s", filter, diff)
+		}
+	}
+	if got := get[api.Run](w, "/v1/runs/"+id+"?summary&node=n1").Tasks[0].Items; len(got) != api.ListedShards {
+		t.Errorf("%d shards of one node are listed", len(got))
 	}
 }

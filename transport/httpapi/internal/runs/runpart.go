@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // runPartOf reads the parameters that select a part of a run.
@@ -28,7 +29,11 @@ func runPartOf(q url.Values) (api.RunPart, error) {
 	if shard >= 0 {
 		part.Shard = new(int(shard))
 	}
-	return part, cmp.Or(badShard, badSince, badEnd, badState, badLimit, badSlowest, badSummary)
+	var conflict error
+	if since != 0 && (limit != 0 || summary) {
+		conflict = respond.BadRequest("changed_since cannot be combined with limit or summary, which would hide changes; use task, shard, state or node to select shards")
+	}
+	return part, cmp.Or(badShard, badSince, badEnd, badState, badLimit, badSlowest, badSummary, conflict)
 }
 
 func shardStates() (names []string) {
@@ -43,7 +48,7 @@ func narrow(run *api.Run, part *api.RunPart, now model.Time) {
 	before := countRows(run)
 	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool { return part.Task != "" && t.Name != part.Task })
 	if part.Summary {
-		summarize(run)
+		addSummaries(run)
 	}
 	chosen := part.Shards(run, now)
 	if len(run.Tasks)+len(chosen) < countRows(run) {
@@ -52,6 +57,9 @@ func narrow(run *api.Run, part *api.RunPart, now model.Time) {
 			isChosen[s] = true
 		}
 		keepShards(run, func(s *api.Shard) bool { return isChosen[s] })
+	}
+	if part.Summary && part.Limit == 0 {
+		keepExamples(run)
 	}
 	if part.ChangedSince != 0 && !run.State.Ended() {
 		keepChanges(run, part)
@@ -97,13 +105,17 @@ func keepChanges(run *api.Run, part *api.RunPart) {
 	})
 }
 
-// summarize implements [api.RunPart.Summary].
-func summarize(run *api.Run) {
+// addSummaries adds a summary to each large task. The tasks must still list all their shards.
+func addSummaries(run *api.Run) {
 	for i := range run.Tasks {
 		if task := &run.Tasks[i]; len(task.Items) > api.ListedShards {
 			task.Summary = task.Summarize()
 		}
 	}
+}
+
+// keepExamples keeps the first shards of each kind, as [api.RunPart.Summary] describes.
+func keepExamples(run *api.Run) {
 	type kind struct {
 		task           string
 		state          model.ShardState
