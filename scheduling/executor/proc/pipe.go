@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -104,11 +105,11 @@ func (p *pipe) copy() {
 		var n int
 		err := raw.Read(func(fd uintptr) bool {
 			if over {
-				select {
-				case p.turn <- struct{}{}:
-					defer func() { <-p.turn }()
-				case <-p.finished: // the end of an attempt must not wait for another attempt
+				if !p.hasUnread() {
+					return false // a silent attempt must not wait for the turn, because that counts as activity
 				}
+				endTurn := p.awaitTurn()
+				defer endTurn()
 			}
 			var again, exceeded bool
 			n, exceeded, again = p.chunk(int(fd))
@@ -122,6 +123,24 @@ func (p *pipe) copy() {
 		if n <= 0 {
 			return
 		}
+	}
+}
+
+// awaitTurn waits for the turn to copy output beyond the limit, and returns a function that ends the turn. The wait counts
+// as a write, because the attempt has printed something, and is not silent while the write of another attempt stalls.
+func (p *pipe) awaitTurn() (end func()) {
+	p.to.activity.beginWrite()
+	taken := false
+	select {
+	case p.turn <- struct{}{}:
+		taken = true
+	case <-p.finished: // the end of an attempt must not wait for another attempt
+	}
+	return func() {
+		if taken {
+			<-p.turn
+		}
+		p.to.activity.endWrite(0, time.Now())
 	}
 }
 

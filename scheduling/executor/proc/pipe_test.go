@@ -4,6 +4,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 )
 
 // A short program may be over before the watch of pipes has had its turn. Its empty stderr must not block the read.
@@ -43,6 +44,28 @@ func TestOnlyOutputBeyondTheLimitWaitsForItsTurn(t *testing.T) {
 	}
 	if got := h.result(); got.OutputBytes > 3*limit {
 		t.Errorf("%d bytes were copied without a turn", got.OutputBytes)
+	}
+}
+
+func TestOutputThatWaitsForItsTurnIsNotSilence(t *testing.T) {
+	const limit = 1 << 20
+	h := newHarness(t, Options{})
+	h.turn <- struct{}{} // as during a write that stalls
+	h.start(StartRequest{ID: "endless", Argv: []string{"yes"}, OutputDir: t.TempDir(), OutputLimit: limit})
+	out, _ := h.all()[0].runningOutput()
+	eventually(t, "the wait counts as activity", func() bool {
+		later := out.describe(time.Now().Add(time.Hour))
+		return later.Printed > limit && later.Silent == 0
+	})
+}
+
+func TestSilenceBeyondTheLimitCountsWhileTheTurnIsTaken(t *testing.T) {
+	h := newHarness(t, Options{})
+	h.turn <- struct{}{}
+	req := shell("a", "head -c 1048577 /dev/zero; sleep 1000") // only the last byte exceeds the limit
+	req.OutputDir, req.OutputLimit, req.IdleTimeout = t.TempDir(), 1<<20, 300*time.Millisecond
+	if got := h.run(req); got.IdleTimeout == 0 {
+		t.Errorf("the outcome is %s", got.Outcome)
 	}
 }
 
