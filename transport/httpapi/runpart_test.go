@@ -87,6 +87,20 @@ func TestPartsOfARun(t *testing.T) {
 	}
 }
 
+func TestChangesIncludeTheShardsThatAreExplained(t *testing.T) {
+	w := newWorld(t)
+	job := spec("large")
+	job.Tasks[0].Shards = &model.Shards{Count: 150}
+	w.node(1)
+	w.putJob(job, 0)
+	id := w.manual("large", 1)
+	w.runShard(id, "main", 0, 1, model.AttemptSucceeded)
+	shards := get[api.Run](w, fmt.Sprint("/v1/runs/", id, "?changed_since=", w.store.Index())).Tasks[0].Items
+	if len(shards) != 100 || shards[0].Index != 1 || shards[99].Index != 100 {
+		t.Errorf("%d shards are listed, want the shards 1 to 100", len(shards))
+	}
+}
+
 func TestReadWaitsUntilTheEndOfARun(t *testing.T) {
 	w := newWorld(t)
 	id := startChain(w)

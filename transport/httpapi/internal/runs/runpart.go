@@ -52,10 +52,7 @@ func narrow(run *api.Run, part *api.RunPart, now model.Time) {
 	}
 	chosen := part.Shards(run, now)
 	if len(run.Tasks)+len(chosen) < countRows(run) {
-		isChosen := make(map[*api.Shard]bool, len(chosen))
-		for _, s := range chosen {
-			isChosen[s] = true
-		}
+		isChosen := setOf(chosen)
 		keepShards(run, func(s *api.Shard) bool { return isChosen[s] })
 	}
 	if part.Summary && part.Limit == 0 {
@@ -65,6 +62,14 @@ func narrow(run *api.Run, part *api.RunPart, now model.Time) {
 		keepChanges(run, part)
 	}
 	run.Partial = countRows(run) < before
+}
+
+func setOf(shards []*api.Shard) map[*api.Shard]bool {
+	set := make(map[*api.Shard]bool, len(shards))
+	for _, s := range shards {
+		set[s] = true
+	}
+	return set
 }
 
 // countRows returns the number of tasks and shards that a run lists.
@@ -93,12 +98,9 @@ func keepShards(run *api.Run, keep func(*api.Shard) bool) {
 // keepChanges implements [api.RunPart.ChangedSince]. It keeps the shards that will be explained, because the reason for a
 // wait can change while the shard does not.
 func keepChanges(run *api.Run, part *api.RunPart) {
-	active := 0
+	isExplained := setOf(shardsToExplain(run))
 	keepShards(run, func(s *api.Shard) bool {
-		if !s.State.Ended() {
-			active++
-		}
-		return s.ModifyIndex > part.ChangedSince || s.State == model.ShardRunning || !s.State.Ended() && active <= maxExplained
+		return s.ModifyIndex > part.ChangedSince || s.State == model.ShardRunning || isExplained[s]
 	})
 	run.Tasks = slices.DeleteFunc(run.Tasks, func(t api.Task) bool {
 		return len(t.Items) == 0 && t.Name != part.Task && (t.State == model.TaskWaiting || t.State.Ended())

@@ -93,35 +93,41 @@ func dropOutput(run *api.Run) {
 	}
 }
 
-// maxExplained bounds the shards of one answer that are asked about.
+// maxExplained is the maximum number of shards for which a response gives the reason for a wait.
 const maxExplained = 100
 
-// explain says of the shards that do not get on what they wait for.
+// shardsToExplain returns the first maxExplained shards of a run that have not ended.
+func shardsToExplain(run *api.Run) (shards []*api.Shard) {
+	for t := range run.Tasks {
+		for i := range run.Tasks[t].Items {
+			s := &run.Tasks[t].Items[i]
+			if !s.State.Ended() {
+				shards = append(shards, s)
+			}
+			if len(shards) == maxExplained {
+				return shards
+			}
+		}
+	}
+	return shards
+}
+
+// explain adds the reason for its wait to each of the shards that shardsToExplain selects.
 func (a *API) explain(v *fsm.View, run *api.Run) {
 	if run.State.Ended() {
 		return
 	}
-	left := maxExplained
 	waiting := func(*model.Shard) string { return "" }
 	if a.Lookup.Waiting != nil {
 		waiting = a.Lookup.Waiting(v)
 	}
-	for t := range run.Tasks {
-		items := run.Tasks[t].Items
-		for i := range items {
-			if items[i].State.Ended() {
-				continue
-			}
-			if left--; left < 0 {
-				return
-			}
-			if s := &items[i].Shard; s.Wait != nil {
-				items[i].WaitingCause = v.WaitCause(s)
-			} else {
-				items[i].WaitingCause = report.CauseOfWaiting(&run.Run, waiting(s))
-			}
-			items[i].Waiting = items[i].WaitingCause.String()
+	for _, s := range shardsToExplain(run) {
+		if s.Wait != nil {
+			s.WaitingCause = v.WaitCause(&s.Shard)
+		} else {
+			s.WaitingCause = report.CauseOfWaiting(&run.Run, waiting(&s.Shard))
 		}
+		s.Waiting = s.WaitingCause.String()
 	}
 }
 
