@@ -11,8 +11,8 @@ import (
 const (
 	// ListedShards is the number of shards above which a task is summarized.
 	ListedShards = 20
-	// maxSummaryItems is the maximum length of each list in a summary.
-	maxSummaryItems = 5
+	// maxSummaryItems is the maximum length of each list in a summary, which is the same as in a cause.
+	maxSummaryItems = model.MaxCauseItems
 )
 
 // ShardSummary describes all shards of a task.

@@ -20,7 +20,14 @@ func Sentence(text string) string {
 }
 
 // Few lists names, the first ones if there are many.
-func Few(names []string) string { return model.Few(names, 5) }
+func Few(names []string) string { return FewOf(names, len(names)) }
+
+// FewOf is like Few for a list of total names, of which only the first are known.
+func FewOf(first []string, total int) string {
+	all := make([]string, max(total, len(first))) // model.Few only counts the names that it omits
+	copy(all, first)
+	return model.Few(all, min(len(first), model.MaxCauseItems))
+}
 
 // Pairs lists labels or parameters as KEY=VALUE, sorted by key.
 func Pairs(m map[string]string) string {

@@ -3,10 +3,10 @@ package runs
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -67,7 +67,7 @@ func nodesText(summary *api.ShardSummary) string {
 		}
 		texts = append(texts, text)
 	}
-	return joinWithMore(texts, summary.OtherNodes)
+	return describe.FewOf(texts, len(texts)+summary.OtherNodes)
 }
 
 // failureTexts returns a line for each reason why shards have failed.
@@ -77,19 +77,10 @@ func failureTexts(summary *api.ShardSummary) (texts []string) {
 		for _, shard := range group.Shards {
 			titles = append(titles, shortTitle(shard))
 		}
-		texts = append(texts, fmt.Sprintf("%d with %s: %s", group.Count, group.Reason, joinWithMore(titles, group.Count-len(titles))))
+		texts = append(texts, fmt.Sprintf("%d with %s: %s", group.Count, group.Reason, describe.FewOf(titles, group.Count)))
 	}
 	if summary.OtherFailures > 0 {
 		texts = append(texts, fmt.Sprintf("%d for other reasons", summary.OtherFailures))
 	}
 	return texts
-}
-
-// joinWithMore lists names, and says how many more there are.
-func joinWithMore(names []string, more int) string {
-	text := strings.Join(names, ", ")
-	if more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return text
 }

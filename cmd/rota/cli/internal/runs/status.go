@@ -252,8 +252,7 @@ func (s *runStatus) attempts() *render.Table {
 // addNodesWithoutShard adds a row for each reason why a per_node task has no shard on some nodes.
 func addNodesWithoutShard(t *render.Table, task *api.Task) {
 	add := func(nodes []string, count int, reason string) {
-		names := nodes[:min(len(nodes), model.MaxCauseItems)]
-		text := joinWithMore(names, count-len(names))
+		text := describe.FewOf(nodes, count)
 		t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(text),
 			render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: "+reason))
 	}
