@@ -93,7 +93,6 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 			continue
 		}
 		if plan == nil {
-			// Plan from a view that is not watched, so that changes to nodes and shards do not wake this loop.
 			plan = f.newPlan(now, until)
 		}
 		if cur.Next > now {
@@ -177,7 +176,8 @@ type firePlan struct {
 }
 
 // newPlan starts the plan of a pass. It first reserves node capacity for the shards that are already pending, so that
-// the new runs, which are not due for a few seconds, cannot take that capacity.
+// the new runs, which are not due for a few seconds, cannot take that capacity. The plan's view is not watched, so
+// changes to nodes and shards do not wake this loop.
 func (f *firer) newPlan(now, until model.Time) *firePlan {
 	view, cluster, release := f.planner.Remainder()
 	return &firePlan{

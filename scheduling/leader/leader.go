@@ -75,6 +75,8 @@ type Leader struct {
 	planner   *placement.Planner
 	// turn holds a value while a plan is being committed. Two plans in flight could give the same room to different shards.
 	turn chan struct{}
+	// previewed counts the plans that CommitReports has finished committing.
+	previewed atomic.Uint64
 	// term is done once Run has been asked to return. endTerm makes it so.
 	term    context.Context
 	endTerm context.CancelFunc

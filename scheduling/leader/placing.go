@@ -18,28 +18,27 @@ func (l *Leader) placeShards(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := l.Clock.Mono()
 		ready, advanced, v := l.Leases.Changed(), l.Store.Advanced(), l.Store.Watch()
+		basis := l.previewed.Load()
 		plan := l.planner.Plan()
 		planned := l.Clock.Mono()
 		if plan.Empty() {
 			l.wait(ctx, v, plan.Wake, ready, advanced)
 		} else {
-			l.commitInTurn(ctx, plan)
+			l.commitInTurn(ctx, plan, basis)
 		}
 		l.throttle(ctx, planned, planGap(time.Duration(planned-began)))
 	}
 	return nil
 }
 
-// commitInTurn commits a plan. If another plan is being committed, it instead waits for that one, which makes its own
-// plan outdated.
-func (l *Leader) commitInTurn(ctx context.Context, plan *placement.Plan) {
-	select {
-	case l.turn <- struct{}{}:
+// commitInTurn commits a plan, unless CommitReports has committed placements that the plan may not have seen. basis is the
+// value of l.previewed before the plan was made.
+func (l *Leader) commitInTurn(ctx context.Context, plan *placement.Plan, basis uint64) {
+	l.turn <- struct{}{}
+	defer func() { <-l.turn }()
+	if l.previewed.Load() == basis {
 		l.commitPlan(ctx, plan)
-	default:
-		l.turn <- struct{}{}
 	}
-	<-l.turn
 }
 
 // newPlanner returns a Planner with this leader's placement rules and horizon.

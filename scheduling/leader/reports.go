@@ -19,12 +19,13 @@ const maxPreviewedReports = 4
 // reports will produce, and writes the placements into the same entry. Apply checks them like any other placements.
 func (l *Leader) CommitReports(ctx context.Context, batch fsm.ReportAttempts) (value any, err error) {
 	if placements := l.takeTurnAfter(batch); len(placements) > 0 {
-		defer func() { <-l.turn }()
-		// A decision of this term must not be written in a later one.
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		defer context.AfterFunc(l.term, cancel)()
-		value, _, err = l.ProposeBefore(ctx, model.OpReportAttempts, batch, model.OpArmShards, fsm.ArmShards{At: l.Clock.Now(), Placements: placements})
+		defer func() {
+			l.previewed.Add(1)
+			<-l.turn
+		}()
+		// The placements are a decision of this term, and keep the turn until their fate is known, even if ctx ends earlier.
+		arm := fsm.ArmShards{At: l.Clock.Now(), Placements: placements}
+		value, _, err = l.ProposeBefore(l.term, model.OpReportAttempts, batch, model.OpArmShards, arm) //nolint:contextcheck // see above
 		return value, err
 	}
 	value, _, err = l.Proposer.Propose(ctx, model.OpReportAttempts, batch)

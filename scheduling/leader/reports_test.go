@@ -74,3 +74,24 @@ func TestAPlacementIsNotCommittedWithoutItsResult(t *testing.T) {
 		}
 	})
 }
+
+func TestAPlanIsDroppedIfAResultHasTakenItsRoom(t *testing.T) {
+	bubble(t, func(w *world) {
+		l, batch := chainLeader(w)
+		w.register("n2", 1, 1)
+		w.beat("n2")
+		w.put(specOf("other"))
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "o", Job: key("other")})
+		basis, plan := l.previewed.Load(), l.planner.Plan()
+		gone, cancel := context.WithCancel(w.t.Context())
+		cancel() // the node's request must not decide when the turn ends
+		if _, err := l.CommitReports(gone, batch); err != nil {
+			w.t.Fatal(err)
+		}
+		before := w.proposed(model.OpArmShards)
+		l.commitInTurn(w.t.Context(), plan, basis)
+		if plan.Empty() || w.proposed(model.OpArmShards) != before {
+			w.t.Errorf("the outdated plan was committed: %+v", plan)
+		}
+	})
+}

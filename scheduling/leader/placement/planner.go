@@ -25,7 +25,7 @@ type PlannerConfig struct {
 
 // Planner plans for the shards that wait for a place. It makes the decisions of a pass over all of them in the order of
 // the queue. But it keeps its Cluster and its queue from one round to the next, so the cost of a round depends on what has
-// changed, not on the number of shards or nodes. It is safe for concurrent use.
+// changed and on the number of lanes, not on the number of shards or nodes. It is safe for concurrent use.
 type Planner struct {
 	cfg PlannerConfig
 
@@ -58,9 +58,12 @@ func (pl *Planner) Plan() *Plan {
 }
 
 // PlanAfter returns a plan for the state that an encoded command would produce if it were applied now. The plan is empty if
-// the command would be refused, and after Close.
+// the command would be refused, and after Close. It is also empty while the Planner is busy, so that a long round does not
+// delay the command.
 func (pl *Planner) PlanAfter(command []byte) *Plan {
-	pl.mu.Lock()
+	if !pl.mu.TryLock() {
+		return newPlan()
+	}
 	defer pl.mu.Unlock()
 	if pl.closed {
 		return newPlan()
