@@ -121,7 +121,23 @@ func runCases() []scaleCase {
 		s.put(overlapping(sharded("t", model.Shards{Count: s.of(model.MaxShards)})))
 		s.startRuns(1)
 	})
+	// allNodes has a per_node task with a pending shard for each of the most nodes that it can have.
+	allNodes := noJobs.then(func(s *scaledLab) {
+		nodes := listOf(s.of(model.MaxShards), func(i int) string { return numberedName("n", i) })
+		for _, id := range nodes {
+			s.node(id, 1)
+		}
+		s.put(overlapping(sharded("t", model.Shards{PerNode: true})))
+		s.startRuns(1)
+		s.must(model.OpCutTasks, CutTasks{At: s.now, Cuts: []Cut{{AttemptRef: model.AttemptRef{RunID: run, Task: "t"}, Nodes: nodes}}})
+		s.finishBacklog()
+	})
+	oneAtATime := SetParallel{At: later, ID: run, Task: "t", Max: 1}
 	return []scaleCase{
+		{op: model.OpCancelRun, name: "all nodes", state: allNodes, command: cancel},
+		{op: model.OpSetParallel, name: "lower on all nodes", state: allNodes, indivisible: oneRun, command: fixed(oneAtATime)},
+		{op: model.OpSetParallel, name: "raise on all nodes", indivisible: oneRun, command: fixed(SetParallel{At: later, ID: run, Task: "t"}),
+			state: allNodes.then(func(s *scaledLab) { s.must(model.OpSetParallel, oneAtATime) })},
 		{op: model.OpStartRun, name: "largest run", state: largestJob, command: fixed(StartRun{At: later, ID: "x", Job: key("a")})},
 		{op: model.OpStartRun, name: "waiting runs", state: waitingRuns, command: fixed(StartRun{At: later, ID: "x", Job: key("a")})},
 		{op: model.OpStartRun, name: "series of retries", state: longSeries, command: fixed(StartRun{At: later, ID: "x", Job: key("a"), RetryOf: run})},
@@ -135,7 +151,7 @@ func runCases() []scaleCase {
 		{op: model.OpRetryRun, name: "largest run", state: failedRun, command: fixed(RetryRun{At: later, ID: run, Number: 1})},
 		{op: model.OpRetryShards, name: "largest task", state: oneTask.then(func(s *scaledLab) { s.endAll(model.AttemptFailed) }), indivisible: oneRun,
 			command: func(s *scaledLab) any { return RetryShards{At: later, ID: run, Task: "t", Seen: s.index} }},
-		{op: model.OpSetParallel, name: "largest task", state: oneTask, indivisible: boundedInput, command: fixed(SetParallel{At: later, ID: run, Task: "t", Max: 1})},
+		{op: model.OpSetParallel, name: "largest task", state: oneTask, indivisible: boundedInput, command: fixed(oneAtATime)},
 		{op: model.OpUpdateRun, name: "largest run", indivisible: oneRun, command: fixed(UpdateRun{At: later, ID: run, Version: 2}), state: noJobs.then(func(s *scaledLab) {
 			job := overlapping(s.manyTasks(1)...)
 			job.Tasks[0].Shards = &model.Shards{Count: s.of(MaxUpdatedShards - model.MaxTasks)}

@@ -88,8 +88,13 @@ func updateParallel(a *app.App, cmd *cobra.Command, client *api.Client, before *
 		return err
 	}
 	limit := fmt.Sprintf("at most %d of its shards at once", n)
-	if n == 0 {
+	switch {
+	case n == 0:
 		limit = "as many of its shards at once as its job allows"
+	case n > model.MaxLiveShards && task.PerNode:
+		limit += fmt.Sprintf(", or %d if it has max_failures or calls a job", model.MaxLiveShards)
+	case n > model.MaxLiveShards:
+		limit = fmt.Sprintf("at most %d of its shards at once", model.MaxLiveShards)
 	}
 	return a.Say(cmd, run, "Task %s of run %s runs %s.", task.Name, run.ID, limit)
 }
