@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -34,6 +35,7 @@ type fleet struct {
 	t       *testing.T
 	cluster *cluster.Cluster
 	dir     string
+	timing  leader.Timing
 	workers []*simWorker
 	// registrations is the total that recordRegistrations has seen.
 	registrations int
@@ -65,7 +67,7 @@ func newFleet(t *testing.T, c *cluster.Cluster) *fleet {
 	if err != nil {
 		dir = t.TempDir()
 	}
-	f := &fleet{t: t, cluster: c, dir: dir}
+	f := &fleet{t: t, cluster: c, dir: dir, timing: leader.DefaultTiming()}
 	// Real workers do not share a garbage collector, which would delay them all at once.
 	gcPercent := debug.SetGCPercent(800)
 	t.Cleanup(func() {
@@ -103,7 +105,7 @@ func (w *simWorker) start() (err error) {
 	cfg := config.Config{Name: w.name, DataDir: filepath.Join(w.fleet.dir, w.name), TokenFile: w.token, Join: w.fleet.cluster.HTTPAddrs()}
 	w.agent, err = agent.StartWorker(context.Background(), cfg, agent.Seams{
 		Build: api.Version{Version: "simulated"}, Logger: slog.New(slog.DiscardHandler), Dial: w.dial, ItemsDir: cfg.DataDir,
-		KeepProcesses: true, NoDiskWatch: true, Processes: w.processes.open, Load: simLoad,
+		KeepProcesses: true, NoDiskWatch: true, Processes: w.processes.open, Load: simLoad, Timing: &w.fleet.timing,
 	})
 	return err
 }

@@ -1,9 +1,12 @@
 package bench
 
 import (
+	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -17,15 +20,53 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// TestSimulatedWorkers measures three real servers with simulated workers: 5,000 at full size, or as many as
-// ROTA_WORKERS says. Every fourth worker is in the site that is cut off later.
+// TestSimulatedWorkers measures three real servers with simulated workers. ROTA_WORKERS overrides their number.
+//
+// The heartbeats of about 5,000 workers fill two cores. To find what else limits a cluster on such a machine, the second
+// round has more workers, whose heartbeats and leases are four times as long. Each worker takes three file descriptors.
 func TestSimulatedWorkers(t *testing.T) {
 	given, _ := strconv.Atoi(os.Getenv("ROTA_WORKERS"))
-	workers := cmp.Or(given, size(5000, 20))
-	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
+	t.Run("default timing", func(t *testing.T) { measureWorkers(t, cmp.Or(given, size(3000, 20)), 1) })
+	if full() {
+		t.Run("slow heartbeats", func(t *testing.T) { measureWorkers(t, cmp.Or(given, 6000), 4) })
+	}
+}
+
+// slowBinary returns a program whose default timing is the given one.
+func slowBinary(t *testing.T, timing leader.Timing) string {
+	original, err := filepath.Abs("../../scheduling/leader/timing.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := os.ReadFile(original)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const declaration = "func DefaultTiming() Timing"
+	body := fmt.Sprintf(" { return %s }\n\nfunc usualTiming() Timing", strings.TrimPrefix(fmt.Sprintf("%#v", timing), "leader."))
+	changed, overlay := filepath.Join(t.TempDir(), "timing.go"), filepath.Join(t.TempDir(), "overlay.json")
+	if err := errors.Join(
+		os.WriteFile(changed, bytes.Replace(source, []byte(declaration), []byte(declaration+body), 1), 0o600),
+		os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, original, changed), 0o600),
+	); err != nil {
+		t.Fatal(err)
+	}
+	return cluster.OverlaidBinary(t, "rota-slow", overlay)
+}
+
+// measureWorkers runs the scenario with heartbeats and leases that are slowdown times as long as usual. Every fourth worker
+// is in the site that is cut off later.
+func measureWorkers(t *testing.T, workers int, slowdown time.Duration) {
+	opts, timing := cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}}, leader.DefaultTiming()
+	if slowdown > 1 {
+		timing.Heartbeat, timing.Lease = slowdown*timing.Heartbeat, slowdown*timing.Lease
+		opts.Program = slowBinary(t, timing)
+	}
+	c := cluster.Start(t, opts)
 	near, far := c.JoinToken("near", "--namespace", "*", "--label", "site=near"), c.JoinToken("far", "--namespace", "*", "--label", "site=far")
 	f := newFleet(t, c)
-	for _, n := range []int{workers / 4, workers / 2, workers}[size(0, 2):] {
+	f.timing = timing
+	for _, n := range []int{workers / 2, workers}[size(0, 1):] {
 		began := time.Now()
 		f.grow(n, func(i int) string { return []string{far, near, near, near}[i%4] })
 		f.awaitContact(f.workers, 0)
@@ -51,7 +92,7 @@ func TestSimulatedWorkers(t *testing.T) {
 }
 
 func (f *fleet) label(what string) string {
-	return fmt.Sprintf("%d simulated workers: %s", len(f.workers), what)
+	return fmt.Sprintf("%d simulated workers, a heartbeat every %s: %s", len(f.workers), f.timing.Heartbeat, what)
 }
 
 var repeatedRegistration = regexp.MustCompile(`msg="node registered".* peer=sim-`)

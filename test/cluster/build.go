@@ -154,6 +154,12 @@ func FailpointBinary(t testing.TB) string {
 	return mustBuild(t, "rota-failpoints", programPackage, "-tags", "failpoints")
 }
 
+// OverlaidBinary returns the path of a program that was built with an overlay file; see "go help build".
+func OverlaidBinary(t testing.TB, name, overlay string) string {
+	t.Helper()
+	return mustBuild(t, name, programPackage, "-overlay", overlay)
+}
+
 // RecorderBinary returns the path of the program that writes the records of package record.
 func RecorderBinary(t testing.TB) string {
 	t.Helper()
