@@ -91,6 +91,8 @@ type lease struct {
 	// heartbeatIncarnation is the incarnation that sent it.
 	lastHeartbeat        int64
 	heartbeatIncarnation uint64
+	// registered is the time at which this leader last registered the node as a worker, or 0.
+	registered int64
 	// quarantined is set if a decision to take work from the node may or may not have been committed. The leader then
 	// does not know the right floor for the node's lease, so it grants no lease for the rest of the term.
 	quarantined bool

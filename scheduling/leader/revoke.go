@@ -51,8 +51,8 @@ func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	if silent < l.Timing.leaseExpiry() {
 		return false
 	}
-	if heard, _ := l.Leases.LastHeartbeat(n.ID); heard != 0 && l.Clock.Mono()-heard < int64(l.Timing.leaseExpiry()) {
-		// The node is sending heartbeats again, and will soon be granted a lease.
+	if l.Leases.isReturning(n.ID) {
+		// The node will soon be granted a lease. A revocation would only make it register again first.
 		return false
 	}
 	if n.Revoked == nil {
@@ -61,6 +61,23 @@ func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	recorded := time.Duration(n.Revoked.Silent)
 	awaited := recorded < l.Timing.goneAfter() || v.HoldsAny(n.ID)
 	return awaited && silent >= recorded+max(l.Timing.Lease, recorded/8)
+}
+
+// isReturning reports whether a node has recently sent a heartbeat, or has registered as a worker, which precedes its first
+// heartbeat.
+func (l *Leases) isReturning(node string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	isRecent := func(at int64) bool { return at != 0 && l.mono()-at < int64(l.timing.leaseExpiry()) }
+	n := l.nodes[node]
+	return n != nil && (isRecent(n.lastHeartbeat) || isRecent(n.registered))
+}
+
+// noteRegistered records that a worker has been registered.
+func (l *Leases) noteRegistered(node string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.leaseOf(node).registered = l.mono()
 }
 
 // revocation records when this server applied the log entry that revoked a node's lease.

@@ -151,3 +151,29 @@ func TestATaskThatWaitsForItsNode(t *testing.T) {
 		}
 	})
 }
+
+func TestARestartedWorkerIsNotRevokedBeforeItsFirstHeartbeat(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.state.Enroll(w.now(), "w", model.Format, model.DefaultNamespace)
+		w.open("w")
+		l := w.leader()
+		revokedAfter := func(d time.Duration) bool {
+			w.after(d)
+			l.revokeSilent(w.t.Context(), w.store.Read())
+			return w.store.Read().Node("w").Revoked != nil
+		}
+		if !revokedAfter(time.Minute) {
+			w.t.Fatal("a silent worker was not revoked")
+		}
+		restarted := model.WorkerDescription{Name: "w", Incarnation: 2, Host: "w", Capacity: 100, Format: model.Format}
+		if _, err := l.RegisterWorker(w.t.Context(), fsm.RegisterWorker{ID: "w", Worker: restarted}, 0); err != nil {
+			w.t.Fatal(err)
+		}
+		if revokedAfter(w.timing.Heartbeat) {
+			w.t.Error("the worker was revoked just after its registration, so it must register again")
+		}
+		if !revokedAfter(w.timing.leaseExpiry()) {
+			w.t.Error("a worker that sends no heartbeat after its registration was not revoked")
+		}
+	})
+}

@@ -39,6 +39,9 @@ func (l *Leader) RegisterWorker(ctx context.Context, cmd fsm.RegisterWorker, wai
 	}
 	cmd.At = l.Clock.Now()
 	_, index, err = l.Proposer.Propose(ctx, model.OpRegisterWorker, cmd)
+	if err == nil {
+		l.Leases.noteRegistered(cmd.ID)
+	}
 	return index, err
 }
 
