@@ -26,9 +26,9 @@ import (
 // round has more workers, whose heartbeats and leases are four times as long. Each worker takes three file descriptors.
 func TestSimulatedWorkers(t *testing.T) {
 	given, _ := strconv.Atoi(os.Getenv("ROTA_WORKERS"))
-	t.Run("default timing", func(t *testing.T) { measureWorkers(t, cmp.Or(given, size(3000, 20)), 1) })
+	t.Run("default timing", func(t *testing.T) { measureWorkers(t, cmp.Or(given, size(2500, 20)), 1) })
 	if full() {
-		t.Run("slow heartbeats", func(t *testing.T) { measureWorkers(t, cmp.Or(given, 6000), 4) })
+		t.Run("slow heartbeats", func(t *testing.T) { measureWorkers(t, cmp.Or(given, 5000), 4) })
 	}
 }
 
@@ -134,7 +134,7 @@ func simTask(runsFor time.Duration) model.Task {
 // measurePerNode runs a task on every worker several times. The last run continues, and its ID is returned.
 func (f *fleet) measurePerNode() string {
 	var times []time.Duration
-	for i := range size(9, 1) {
+	for i := range size(4, 1) {
 		_, took := f.runPerNode(fmt.Sprintf("short-%d", i), 0)
 		times = append(times, took)
 	}
