@@ -2,6 +2,7 @@ package bench
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -24,11 +25,14 @@ func TestLargeOutput(t *testing.T) {
 		large := model.JobSpec{Namespace: model.DefaultNamespace, Name: "large", Tasks: []model.Task{{Name: "t", Driver: model.DriverShell, Command: script}}}
 		endless := model.JobSpec{Namespace: model.DefaultNamespace, Name: "endless", Tasks: []model.Task{{Name: "t", Command: "yes", Shards: &model.Shards{Count: 4}}}}
 		put(t, c.Client(0), []model.JobSpec{large, endless})
-		start := time.Now()
-		if out, err := exec.CommandContext(t.Context(), "sh", "-c", script+` | cat >"$0"`, filepath.Join(t.TempDir(), "out")).CombinedOutput(); err != nil {
+		start, file := time.Now(), filepath.Join(t.TempDir(), "out")
+		if out, err := exec.CommandContext(t.Context(), "sh", "-c", script+` | cat >"$0"`, file).CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
 		piped := time.Since(start)
+		if err := os.Remove(file); err != nil { // writing it to the disk would delay the runs below
+			t.Fatal(err)
+		}
 		took := timeOfRun(t, c.Client(0), large.Key())
 		name := fmt.Sprintf("a task that prints %d MiB", mebibytes)
 		b.recordTime(t, name, took)
