@@ -167,6 +167,8 @@ type attempt struct {
 	sentAt int64
 	// alone: nothing of the run waits to hear that this has started.
 	alone bool
+	// ofOpenRun is true if the run had been opened before this attempt. Other tasks then wait only for its end, not for its start.
+	ofOpenRun bool
 	// uncollected: what later tasks read of the output is not in report yet.
 	uncollected bool
 	// answer is that of a call, until its output is collected.

@@ -86,7 +86,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 
 // admit records that an attempt is starting, and reserves node capacity for it. The parameter work may be nil.
 func (e *Engine) admit(run *model.Run, s *model.Shard, work *workDir) *attempt {
-	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
+	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener, ofOpenRun: run.Opened}
 	a.dir = outputfs.Attempt{AttemptRef: s.Ref(), RunIndex: run.CreateIndex}.Dir(e.cfg.OutputDir)
 	if work != nil {
 		a.workDir = work.name
@@ -197,7 +197,7 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 				a.call.identifyIn(a.report)
 				// The call's timeout began when the call was sent, so report that time as the start.
 				a.report.StartedAt = e.clusterTime(a.call.began)
-			} else if a.alone {
+			} else if a.alone || a.ofOpenRun {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
 			}
 		}

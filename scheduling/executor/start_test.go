@@ -307,3 +307,17 @@ func TestAProgramThatCouldNotBeStartedEndedWhenItFailed(t *testing.T) {
 		}
 	})
 }
+
+func TestAShortTaskOfAnOpenRunIsReportedOnce(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "a", Command: "/bin/a"}, {Name: "b", Command: "/bin/b", DependsOn: []string{"a"}}}}, nil)
+		r.procs.end(firstAttempt("a"), model.AttemptSucceeded)
+		r.after(time.Second)
+		r.armPending()
+		r.procs.end(firstAttempt("b"), model.AttemptSucceeded)
+		r.after(time.Second)
+		if kinds := r.kinds(firstAttempt("b")); len(kinds) != 1 || kinds[0] != fsm.ReportEnded {
+			t.Errorf("the reports are %v, want only the end", kinds)
+		}
+	})
+}
