@@ -21,6 +21,8 @@ type List[T any] struct {
 // Job is a job with a summary of its definition and of its recent runs.
 type Job struct {
 	model.Job
+	// Deleted is true if the job has been deleted. Such a job is listed only with the state deleted.
+	Deleted bool `json:"deleted,omitempty"`
 	// Description is the description from the job's definition.
 	Description string `json:"description,omitempty"`
 	// Labels holds the labels from the job's definition.
@@ -498,6 +500,8 @@ type Diagnostic struct {
 	Line int `json:"line"`
 	// Column is the column number, counted from 1. It is 0 if the problem has no position.
 	Column int `json:"column"`
+	// Warning is true for a probable mistake, which is reported together with the errors but is not one of them.
+	Warning bool `json:"warning,omitempty"`
 }
 
 // Error codes. docs/api.md gives the HTTP status of each.

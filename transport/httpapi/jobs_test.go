@@ -54,6 +54,23 @@ func TestPutJobs(t *testing.T) {
 	}
 }
 
+func TestWarningsOfARejectedFileAreNotErrors(t *testing.T) {
+	rec := newWorld(t).call("PUT", "/v1/jobs", `job "a" {
+		task "first" { command = "true" }
+		task "second" {
+			command  = "true"
+			surprise = 1
+		}
+	}`)
+	e := answer[api.Error](t, rec, 422).Error
+	if len(e.Diagnostics) != 2 || !e.Diagnostics[0].Warning || e.Diagnostics[1].Warning {
+		t.Errorf("want a warning and an error, got %+v", e.Diagnostics)
+	}
+	if !strings.Contains(e.Message, "surprise") || strings.Contains(e.Message, "1 more") {
+		t.Errorf("the message does not describe just the error: %s", e.Message)
+	}
+}
+
 func TestPutJobFile(t *testing.T) {
 	w := newWorld(t)
 	answer[api.List[model.PutResult]](t, w.call("PUT", "/v1/jobs?namespace=team", jobFile("x", "y")), 200)

@@ -51,7 +51,11 @@ func report(w io.Writer, err error) {
 	var status *api.StatusError
 	if errors.As(err, &status) && len(status.Diagnostics) > 0 {
 		for _, d := range status.Diagnostics {
-			fmt.Fprintln(w, "Error: "+diagnosticLine(d)) // the message is the first of them
+			severity := "Error: "
+			if d.Warning {
+				severity = "Warning: "
+			}
+			fmt.Fprintln(w, severity+diagnosticLine(d)) // the message only repeats the first error
 		}
 		return
 	}

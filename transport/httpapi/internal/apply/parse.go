@@ -53,7 +53,7 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 	var problems []api.Diagnostic
 	for _, p := range jobspec.Problems(diags) {
 		problems = append(problems, api.Diagnostic{
-			Summary: p.Summary, Detail: p.Detail, File: p.File, Line: p.Line, Column: p.Column,
+			Summary: p.Summary, Detail: p.Detail, File: p.File, Line: p.Line, Column: p.Column, Warning: p.Severity == "warning",
 		})
 	}
 	return api.PutJobs{}, problems

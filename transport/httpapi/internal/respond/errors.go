@@ -152,12 +152,13 @@ func bodyOf(err error, code, message string) api.ErrorBody {
 }
 
 // Refused is a job file that was not accepted.
-// It returns nil if there are no diagnostics.
+// It returns nil if none of the diagnostics is an error.
 func Refused(diagnostics []api.Diagnostic) error {
-	if len(diagnostics) == 0 {
+	errs := slices.DeleteFunc(slices.Clone(diagnostics), func(d api.Diagnostic) bool { return d.Warning })
+	if len(errs) == 0 {
 		return nil
 	}
-	d := diagnostics[0]
+	d := errs[0]
 	message := d.Summary
 	if d.Detail != "" {
 		message += ": " + d.Detail
@@ -165,7 +166,7 @@ func Refused(diagnostics []api.Diagnostic) error {
 	if d.Line > 0 {
 		message = fmt.Sprintf("%s:%d,%d: %s", d.File, d.Line, d.Column, message)
 	}
-	if more := len(diagnostics) - 1; more > 0 {
+	if more := len(errs) - 1; more > 0 {
 		message = fmt.Sprintf("%s; and %d more", message, more)
 	}
 	return &Error{http.StatusUnprocessableEntity, api.ErrorBody{

@@ -71,10 +71,12 @@ export function NotFound() {
   );
 }
 
+const noticeIcons = { bad: "cross", warn: "alert", info: "info" } as const;
+
 export function Notice({ tone, children }: { tone: "bad" | "warn" | "info"; children: ComponentChildren }) {
   return (
     <div class={`notice ${tone}`} role={tone === "bad" ? "alert" : undefined}>
-      <Icon name={tone === "info" ? "info" : "alert"} />
+      <Icon name={noticeIcons[tone]} />
       <div>{children}</div>
     </div>
   );

@@ -46,7 +46,7 @@ export function Diagnostics({ error, onReveal }: { error: ApiError; onReveal: (p
   return (
     <>
       {error.diagnostics.slice(0, maxShown).map((diagnostic, i) => (
-        <Notice key={i} tone="bad">
+        <Notice key={i} tone={diagnostic.warning ? "warn" : "bad"}>
           {diagnostic.line > 0 && (
             <button class="link place" onClick={() => onReveal(diagnostic)}>
               {diagnostic.file}:{diagnostic.line}:{diagnostic.column}

@@ -85,7 +85,7 @@ export class CodeView {
         const from = positionOf(state.doc, diagnostic);
         const length = /^("[^"]*"?|[\p{L}\d_.-]+|.)/u.exec(state.sliceDoc(from, state.doc.lineAt(from).to))?.[0].length ?? 0;
         const message = [diagnostic.summary, diagnostic.detail].filter(Boolean).join(": ");
-        return { from, to: from + length, severity: "error" as const, message };
+        return { from, to: from + length, severity: diagnostic.warning ? ("warning" as const) : ("error" as const), message };
       });
     this.view.dispatch(setDiagnostics(state, marks));
   }

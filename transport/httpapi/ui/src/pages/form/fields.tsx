@@ -189,8 +189,8 @@ export function Duration({ label, name, value, placeholder, onChange }: Duration
 export function Problems({ of }: { of: Diagnostic[] }) {
   return (
     <>
-      {[...new Set(of.map(({ summary, detail }) => detail || summary))].map((message) => (
-        <Notice key={message} tone="bad">
+      {[...new Map(of.map(({ summary, detail, warning }) => [detail || summary, warning]))].map(([message, warning]) => (
+        <Notice key={message} tone={warning ? "warn" : "bad"}>
           <span lang="en">{message}</span>
         </Notice>
       ))}
