@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // hasState reports whether a job that is not deleted has one of api.JobStates.
@@ -22,6 +23,8 @@ func hasState(j *catalog.Job, state string, waiting map[catalog.ID]int) bool {
 		return j.Stats != nil && j.Stats.Failing()
 	case "missed":
 		return j.Stats != nil && j.Stats.MissedAt != 0
+	case api.JobStateDeleted:
+		return false
 	}
 	return waiting[j.ID] > 0 || j.Stats != nil && j.Stats.Late
 }
@@ -35,7 +38,8 @@ func (s *State) waiting() map[catalog.ID]int {
 	return jobs
 }
 
-// JobsIn yields the chosen jobs behind after that are not deleted and have one of the states, if any are given.
+// JobsIn yields the chosen jobs behind after that have one of the states, if any are given. It yields deleted jobs only
+// for the state deleted.
 func (s *State) JobsIn(jobs model.Selector, states []string, after model.JobKey) iter.Seq[*catalog.Job] {
 	return func(yield func(*catalog.Job) bool) {
 		var waiting map[catalog.ID]int
@@ -44,7 +48,11 @@ func (s *State) JobsIn(jobs model.Selector, states []string, after model.JobKey)
 		}
 		for j := range s.Catalog().Jobs(jobs, after) {
 			has := func(state string) bool { return hasState(j, state, waiting) }
-			if j.Row != nil && (len(states) == 0 || slices.ContainsFunc(states, has)) && !yield(j) {
+			selected := j.Row != nil && (len(states) == 0 || slices.ContainsFunc(states, has))
+			if j.Deleted != nil {
+				selected = !j.Deleted.AdHoc && slices.Contains(states, api.JobStateDeleted)
+			}
+			if selected && !yield(j) {
 				return
 			}
 		}

@@ -7,7 +7,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// JobStates returns the states by which jobs can be filtered.
+// JobStateDeleted selects the deleted jobs whose history is still kept.
+const JobStateDeleted = "deleted"
+
+// JobFilterStates returns the states by which jobs can be filtered.
+func JobFilterStates() []string { return append(JobStates(), JobStateDeleted) }
+
+// JobStates returns the states of the jobs that exist.
 func JobStates() []string { return []string{"active", "paused", "shadow", "failing", "late", "missed"} }
 
 // JobOrders returns the orders in which jobs can be listed.

@@ -26,6 +26,29 @@ func TestJobFilterMatchesEveryWord(t *testing.T) {
 	wantError(t, w.call("POST", "/v1/heal?from=-1h&q=+", nil), http.StatusBadRequest, api.CodeBadRequest, "1 to 32 words")
 }
 
+func TestDeletedJobsAreListed(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	for _, name := range []string{"a", "b", "c"} {
+		w.putJob(spec(name), time.Hour)
+	}
+	for _, name := range []string{"a", "c"} {
+		w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: model.JobKey{Namespace: model.DefaultNamespace, Name: name}})
+	}
+	for query, want := range map[string]string{"": "b", "state=deleted": "ac", "state=deleted,active&sort=next": "bac", "state=deleted&q=c": "c", "state=deleted&namespace=x": ""} {
+		var got string
+		for _, job := range get[api.JobList](w, "/v1/jobs?"+query).Items {
+			got += job.Name
+			if deleted := job.Name != "b"; job.Deleted != deleted || (job.DeletedAt != 0) != deleted || job.Deleting {
+				t.Errorf("%s: the row is %+v", query, job)
+			}
+		}
+		if got != want {
+			t.Errorf("%s lists %q, want %q", query, got, want)
+		}
+	}
+}
+
 func TestJobListHasRecentResults(t *testing.T) {
 	w := ledgerWorld(t)
 	w.ended(w.fire("b", 1))

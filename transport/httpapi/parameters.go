@@ -151,7 +151,7 @@ var parameters = map[string]parameter{
 	"sort":            {oneOf(api.JobOrders()), "The sort order: name (the default), next for the next scheduled time, or -last_end for the most recently ended run first."},
 	"stale":           {false, "Back up the responding node's own replica, which may be out of date. This also works without a leader."},
 	"state":           {commaList(stringsOf(model.RunStates())), "Select only runs in one of these states."},
-	"state:job":       {commaList(api.JobStates()), "Select only jobs in one of these states."},
+	"state:job":       {commaList(api.JobFilterStates()), "Select only jobs in one of these states. Deleted jobs are listed only with the state deleted, while their history is kept."},
 	"state:node":      {commaList(stringsOf(model.NodeStatuses())), "Select only nodes with one of these statuses."},
 	"status":          {model.NotificationStatus(""), "Select only notifications with this status."},
 	"stderr_offset":   {int64(0), "The byte offset at which to continue reading stderr."},

@@ -58,7 +58,7 @@ func flagSources() map[string]source {
 		"health --skip":             oneOf(api.OptionalChecks()...),
 		"import --kind":             oneOf("user", "system", "anacron"),
 		"import --cron":             oneOf("debian", "cronie"),
-		"jobs --state":              oneOf(api.JobStates()...),
+		"jobs --state":              oneOf(api.JobFilterStates()...),
 		"jobs --sort":               oneOf(api.JobOrders()...),
 		"logs --stream":             oneOf(runs.LogStreams...),
 		"nodes --role":              oneOf(api.NodeRoleServer, api.NodeRoleWorker),

@@ -68,7 +68,7 @@ func shownTo(r *http.Request, row api.Job) api.Job {
 		return row
 	}
 	return api.Job{
-		Job: row.Job, Description: row.Description, Labels: row.Labels, Schedules: row.Schedules, ScheduleWords: row.ScheduleWords,
+		Job: row.Job, Deleted: row.Deleted, Description: row.Description, Labels: row.Labels, Schedules: row.Schedules, ScheduleWords: row.ScheduleWords,
 		Timezone: row.Timezone, Triggers: row.Triggers, Next: row.Next, Running: row.Running, Waiting: row.Waiting, Spec: row.Spec, CurrentVersion: row.CurrentVersion,
 	}
 }

@@ -42,7 +42,7 @@ type jobListing struct {
 func jobListingOf(r *http.Request) (jobListing, error) {
 	q := r.URL.Query()
 	jobs, badJobs := decode.SelectorOf(q)
-	states, badState := decode.ChoicesOf(q, "state", api.JobStates()...)
+	states, badState := decode.ChoicesOf(q, "state", api.JobFilterStates()...)
 	order, badOrder := decode.ChoiceOf(q, "sort", api.JobOrders()...)
 	p, badPage := decode.PageOf(q, 2)
 	offset, badOffset := decode.NumberOf(q, "offset", 0, math.MaxInt32)
@@ -67,6 +67,9 @@ func languageOf(q url.Values) (string, error) {
 
 // row returns the row of a job, and the index of its latest change.
 func (l *jobListing) row(s *report.State, job *catalog.Job) (row api.Job, newest uint64) {
+	if job.Deleted != nil {
+		return deletedRow(job), job.Deleted.ModifyIndex
+	}
 	row = lookup.JobOf(s, job.Row)
 	newest = jobNewest(&row)
 	if l.brief {
@@ -77,6 +80,16 @@ func (l *jobListing) row(s *report.State, job *catalog.Job) (row api.Job, newest
 	}
 	row.Recent = s.RecentRuns(job, l.recent)
 	return row, newest
+}
+
+// deletedRow returns the row of a deleted job. It describes the job's last version, if that is still kept.
+func deletedRow(job *catalog.Job) api.Job {
+	row := api.Job{Job: job.Deleted.Job, Deleted: true, Schedules: []string{}}
+	row.Deleting = false
+	if job.Version != nil {
+		lookup.ShowSpec(&row, job.Version.Spec())
+	}
+	return row
 }
 
 // find returns the jobs of the page and one more, and for a page without a token how many there are in all.
@@ -96,7 +109,9 @@ func (l *jobListing) find(s *report.State) (jobs []*catalog.Job, total *int) {
 	end := min(l.offset+l.page.Size+1, len(jobs))
 	switch l.order {
 	case "next":
-		jobs = s.ByNext(jobs, end)
+		deleted := slices.DeleteFunc(slices.Clone(jobs), func(j *catalog.Job) bool { return j.Deleted == nil })
+		jobs = slices.DeleteFunc(jobs, func(j *catalog.Job) bool { return j.Deleted != nil })
+		jobs = append(s.ByNext(jobs, min(end, len(jobs))), deleted...)
 	case "-last_end":
 		jobs = report.ByLastEnd(jobs)
 	}

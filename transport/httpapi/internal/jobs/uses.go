@@ -16,7 +16,7 @@ func (l *jobListing) selected(s *report.State, after model.JobKey) iter.Seq[*cat
 	return func(yield func(*catalog.Job) bool) {
 		for j := range s.JobsIn(l.jobs, l.states, after) {
 			matches := (l.calendar == "" || ofCalendar[j.Key]) && (l.pool == "" || usesPool(j.Version, l.pool))
-			if matches && !j.Row.AdHoc && l.seen(j.Key) && !yield(j) {
+			if matches && (j.Row == nil || !j.Row.AdHoc) && l.seen(j.Key) && !yield(j) {
 				return
 			}
 		}

@@ -50,7 +50,7 @@ func jobsCommand(a *app.App) *cobra.Command {
 			Elsewhere: app.ElsewhereOf(find, everywhere, func(job *api.Job) string { return job.Namespace }),
 		}.Show(a, cmd)
 	})
-	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs in these states: "+strings.Join(api.JobStates(), ", "))
+	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs in these states: "+strings.Join(api.JobFilterStates(), ", "))
 	cmd.Flags().StringVar(&filter.Sort, "sort", "", "sort order: "+strings.Join(api.JobOrders(), ", "))
 	cliflag.Limit(cmd, &limit, 0)
 	return a.NamespacedList(cmd)
@@ -156,6 +156,8 @@ func failedInRow(job *api.Job) int {
 // nextCell says when a job is due, or why it is not.
 func nextCell(job *api.Job, now time.Time) render.Cell {
 	switch {
+	case job.Deleted:
+		return render.Text(api.JobStateDeleted)
 	case job.Deleting:
 		return render.Cell{Text: "deleting", Style: render.Bad}
 	case job.Paused:
