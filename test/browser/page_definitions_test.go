@@ -139,7 +139,7 @@ func (s *site) followAudit(tab *Tab) {
 	s.apply(`pool "gone" { limit = 1 }`)
 	s.rota("pools", "delete", "gone")
 	s.show(tab, "/ui/audit")
-	for _, verb := range []string{"paused", "resumed", "applied", "deleted", "started", "muted"} {
+	for _, verb := range []string{"paused", "resumed", "applied", "deleted", "started", "silenced"} {
 		tab.WaitText("main table", verb)
 	}
 	keepPictures(tab, "audit-links")

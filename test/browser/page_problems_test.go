@@ -29,7 +29,7 @@ func TestOverviewListsProblems(t *testing.T) {
 	tab.WaitFor("the tiles agree with the list of tasks", `/Running tasks0.*Waiting tasks1/.test(document.querySelector(".tiles").textContent)`)
 	keepPictures(tab, "problems")
 	s.rota("silence", "train", "--for", "1h")
-	tab.WaitText(".attention", "Show 1 muted")
+	tab.WaitText(".attention", "Show 1 silenced")
 	tab.ClickText(".attention a", "Open the run")
 	tab.WaitText("main button", "Approve")
 }

@@ -36,7 +36,7 @@ func TestSettings(t *testing.T) {
 		secrets, receivers, silences []string
 	}{
 		{s.token("vera", "--role", "viewer"), nil, nil, nil},
-		{s.token("otto", "--role", "operator", "--namespace", "default"), nil, []string{"Test"}, []string{"Create a silence", "Expire"}},
+		{s.token("otto", "--role", "operator", "--namespace", "default"), nil, []string{"Test"}, []string{"Create a silence", "Expire silence"}},
 		{isolated, []string{"Set a secret"}, []string{"Add a receiver"}, []string{"Create a silence"}},
 	} {
 		signIn(role.token)
@@ -140,7 +140,7 @@ func (s *site) useSilences(tab *Tab) {
 	submit(tab)
 	tab.WaitText("tbody", markup)
 	s.await("n1", "silence", "list")
-	confirm(tab, "Expire")
+	confirm(tab, "Expire silence")
 	tab.WaitText(".empty", "There are no silences")
 
 	openAction(tab, "Create a silence", "kind", "labels", "labels", "tier=batch, team=data", "reason", "migration")

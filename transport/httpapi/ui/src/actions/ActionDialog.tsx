@@ -113,9 +113,9 @@ export function ActionButton({ action, primary, shortcut, selection }: ButtonPro
 
 /** A browser has six connections to the node, and the page must stay live meanwhile. */
 const atOnce = 3;
-/** How many targets, and how many failures, the dialog lists. */
+/** How many targets, and how many different failures, the dialog lists. */
 const maxNamed = 60;
-const maxFailures = 8;
+const maxFailures = 3;
 
 type Failures = Map<Target, string>;
 
@@ -130,7 +130,12 @@ async function performAll(
   const queue = [...targets];
   const work = async () => {
     for (let target; asked.value === action && (target = queue.shift());) {
-      const result = await target.perform(form).catch((error: unknown) => failures.set(target, asApiError(error).message));
+      let result: unknown;
+      try {
+        result = await target.perform(form);
+      } catch (error) {
+        failures.set(target, asApiError(error).message);
+      }
       onProgress(queue.length, result);
     }
   };
@@ -166,6 +171,51 @@ function LeftOut({ action: { targets, denied, selected = 0, truncated } }: { act
   );
 }
 
+function TargetCount({ left, total }: { left: number; total: number }) {
+  return (
+    <p class="target-count">
+      <strong>
+        {left < total
+          ? t("Done for {done} of {total}. Remaining: {n}.", { done: total - left, total, n: left })
+          : t("This applies to the {n} items listed below.", { n: total })}
+      </strong>
+    </p>
+  );
+}
+
+function Names({ of: targets }: { of: Target[] }) {
+  return (
+    <p class="targets" hidden={!targets[0]?.name}>
+      {targets.slice(0, maxNamed).map(({ name }, i) => (
+        <span key={i} class="tag">
+          {name}
+        </span>
+      ))}
+      {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
+    </p>
+  );
+}
+
+/** Shows each message once, however many targets have failed with it. `named` adds the first of those targets. */
+function FailureNotice({ failures, named }: { failures: Failures; named: boolean }) {
+  if (failures.size === 0) return null;
+  const groups = [...Map.groupBy(failures.keys(), (target) => failures.get(target))];
+  const others = groups.slice(maxFailures).flatMap(([, targets]) => targets);
+  const label = ([first, ...rest]: Target[]) =>
+    [first?.name, rest.length > 0 && t("and {n} more", { n: rest.length })].filter(Boolean).join(" ");
+  return (
+    <Notice tone="bad">
+      {groups.slice(0, maxFailures).map(([message, targets]) => (
+        <p key={message}>
+          {named && <strong>{label(targets)}: </strong>}
+          {message}
+        </p>
+      ))}
+      {others.length > 0 && <p>{t("Other failures: {n}.", { n: others.length })}</p>}
+    </Notice>
+  );
+}
+
 function Form({ action }: { action: Request }) {
   const changed = useRef(0);
   const [failures, setFailures] = useState<Failures>(new Map());
@@ -195,8 +245,10 @@ function Form({ action }: { action: Request }) {
   const element = useRef<HTMLFormElement>(null);
   // In a long form, a failure would appear below the visible part.
   useLayoutEffect(() => {
-    if (failures.size > 0) element.current?.querySelector(":scope > .notice.bad")?.scrollIntoView({ block: "center" });
+    if (failures.size > 0) element.current?.querySelector(":scope > .notice.bad")?.scrollIntoView({ block: "nearest" });
   }, [failures]);
+  // Many names come last, so that they do not push the fields and the messages out of sight.
+  const isBulk = action.targets.length > 1;
   const off = left !== undefined || writesBlocked.value !== "";
   return (
     <Dialog title={action.verb} onClose={close}>
@@ -207,31 +259,12 @@ function Form({ action }: { action: Request }) {
           if (!off) void submit(new FormData(event.currentTarget));
         }}
       >
-        {targets.length < action.targets.length && (
-          <Notice tone="info">
-            {t("Done for {n} of {total}. Remaining:", {
-              n: action.targets.length - targets.length,
-              total: action.targets.length,
-            })}
-          </Notice>
-        )}
-        <p class="targets" hidden={!targets[0]?.name}>
-          {targets.slice(0, maxNamed).map(({ name }, i) => (
-            <span key={i} class="tag">
-              {name}
-            </span>
-          ))}
-          {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
-        </p>
+        {isBulk ? <TargetCount left={targets.length} total={action.targets.length} /> : <Names of={targets} />}
         <LeftOut action={action} />
         {action.body}
-        {[...failures].slice(0, maxFailures).map(([{ name }, message], i) => (
-          <Notice key={i} tone="bad">
-            {action.targets.length > 1 && <strong>{name}: </strong>}
-            {message}
-          </Notice>
-        ))}
+        <FailureNotice failures={failures} named={isBulk} />
         {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
+        {isBulk && <Names of={targets} />}
         <div class="actions">
           {!!left && targets.length > 1 && <span class="muted">{t("{n} remaining", { n: left })}</span>}
           <button type="button" autofocus={action.dangerous} onClick={close}>
@@ -260,6 +293,7 @@ export function BulkActions({ selection, actions }: { selection: Selected; actio
     );
   }
   if (selection.rows.length === 0) return null;
+  const denials = actions.flatMap(({ targets }) => targets.map(({ requires }) => denial(requires)));
   return (
     <>
       <span class="muted" role="status">
@@ -267,6 +301,7 @@ export function BulkActions({ selection, actions }: { selection: Selected; actio
           ? t("The first {n} selected", { n: selection.rows.length })
           : t("{n} selected", { n: selection.rows.length })}
       </span>
+      {denials.length > 0 && denials.every(Boolean) && <span class="muted">{denials[0]}</span>}
       {actions.map((action) => (
         <ActionButton key={action.verb} action={action} selection={selection} />
       ))}

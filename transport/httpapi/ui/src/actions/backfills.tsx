@@ -102,11 +102,17 @@ const HealEffect = () => (
 /** Whether a job has times of its own: scheduled ones, or those of the jobs that it follows. */
 export const hasTimes = (job: Job) => job.schedules.length > 0 || !!job.after;
 
-const RangeFields = ({ zone }: { zone: string }) => (
+/** The times with which a dialog begins. A bound is NaN if it is open. */
+interface Period {
+  from: number;
+  to: number;
+}
+
+const RangeFields = ({ zone, period }: { zone: string; period?: Period }) => (
   <>
     <div class="columns">
-      <TimeField name="from" label={t("From")} zone={zone} required />
-      <TimeField name="to" label={t("Until")} zone={zone} hint={t("Not included. The default is now.")} />
+      <TimeField name="from" label={t("From")} zone={zone} initial={period?.from} required />
+      <TimeField name="to" label={t("Until")} zone={zone} initial={period?.to} hint={t("Not included. The default is now.")} />
     </div>
     <Field
       name="parallel"
@@ -133,7 +139,7 @@ export function backfill(job: Job): Action {
   const request = (form: FormData, dryRun: boolean) => {
     const times = field(form, "times");
     const query = { ...rangeOf(form, zone), again: times === "again" || anew(form), failed: times === "failed", dry_run: dryRun };
-    return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form, params) });
+    return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form) });
   };
   const perform = (form: FormData) => request(form, false).then(requireQueued);
   return {
@@ -176,8 +182,16 @@ export const cancelBackfills = (id: string): Action => ({
   ],
 });
 
-/** Heals a period for the jobs that a filter selects. The dialog asks for the namespace if the filter has all of them. */
-export function healPeriod(filter: Params & { namespace: string; job: string }, name: string, zone: string): Action {
+/**
+ * Heals a period for the jobs that a filter selects. The dialog asks for the namespace if the filter has all of them.
+ * `initial.times` is "undone", a reason for skipping, or "" for the usual reasons.
+ */
+export function healPeriod(
+  filter: Params & { namespace: string; job: string },
+  name: string,
+  zone: string,
+  initial?: Period & { times: string },
+): Action {
   const all = filter.namespace === "*";
   const request = (form: FormData, dryRun: boolean) => {
     const namespace = optionalField(form, "namespace") ?? filter.namespace;
@@ -196,9 +210,10 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
         {all && (
           <Field name="namespace" label={t("Namespace")} defaultValue={ownNamespace("*")} hint={t("* means all namespaces.")} />
         )}
-        <RangeFields zone={zone} />
+        <RangeFields zone={zone} period={initial} />
         <Select
           name="reason"
+          initial={initial?.times}
           label={t("Times to run")}
           options={[
             ["undone", t("Failed, cancelled and missed times")],

@@ -5,6 +5,7 @@ import { t } from "../i18n/i18n";
 import { jobApi, jobId, jobLabel, splitJob, type JobId } from "../urls";
 import { type Action, type Target } from "./ActionDialog";
 import { Consequences } from "./Consequences";
+import { durationField } from "./durationField";
 import { Field, optionalField } from "./fields";
 
 export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
@@ -25,7 +26,7 @@ export const pause = (jobs: Job[]): Action => ({
   targets: each(
     jobs.filter((job) => !job.paused),
     (id, form) =>
-      send("POST", jobApi(id, "/pause", { for: optionalField(form, "for"), pause_reason: optionalField(form, "reason") })),
+      send("POST", jobApi(id, "/pause", { for: durationField(form, "for", "2h"), pause_reason: optionalField(form, "reason") })),
   ),
 });
 

@@ -5,6 +5,7 @@ import { ApiError, get, send } from "../api/client";
 import { denial, isOwnJob } from "../api/identity";
 import { useQuery } from "../api/query";
 import type { Job, Param, Run, RunNodes, Security } from "../api/schema";
+import { Await } from "../components/Page";
 import { t } from "../i18n/i18n";
 import { navigate } from "../router";
 import { zoneFor } from "../time/zone";
@@ -25,8 +26,10 @@ function SensitiveField({ hint, ...input }: { name: string; label: string; hint?
   return <Field {...input} type="password" autocomplete="new-password" disabled={!canSend} hint={note} />;
 }
 
+const paramPrefix = "param ";
+
 function ParamField({ param }: { param: Param }) {
-  const shared = { name: `param ${param.name}`, label: param.name, hint: param.description, required: param.required };
+  const shared = { name: paramPrefix + param.name, label: param.name, hint: param.description, required: param.required };
   if (param.sensitive) return <SensitiveField {...shared} />;
   const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);
   if (!choices) return <Field {...shared} placeholder={param.default} />;
@@ -43,18 +46,26 @@ export const ParamFields = ({ params }: { params: Param[] }) => (
 );
 
 /** The values that were entered into ParamFields. */
-export const givenParams = (form: FormData, params: Param[]) =>
-  Object.fromEntries(params.map(({ name }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value));
+export function givenParams(form: FormData): Record<string, string> {
+  const names = [...form.keys()].filter((name) => name.startsWith(paramPrefix) && field(form, name));
+  return Object.fromEntries(names.map((name) => [name.slice(paramPrefix.length), field(form, name)]));
+}
+
+/** The fields for a job's params. A row of a list has no spec, so the job is then read. */
+function JobParams({ job }: { job: Job }) {
+  const answer = useQuery<Job>(job.spec ? null : jobApi(jobId(job)));
+  return <Await of={job.spec ? { data: job } : answer}>{({ spec }) => <ParamFields params={spec?.params ?? []} />}</Await>;
+}
 
 /** `crypto.randomUUID` is missing where the page is served without TLS. */
 const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
 /** If `single` is true, the dialog has a choice of nodes, and the new run is opened. */
-function targetOf(id: JobId, params: Param[], zone: string, single: boolean): Target {
+function targetOf(id: JobId, zone: string, single: boolean): Target {
   let key = "";
   const perform = async (form: FormData) => {
     const body = {
-      params: givenParams(form, params),
+      params: givenParams(form),
       nodes: single ? chosenNodes(form) : undefined,
       time: optionalField(form, "time"),
       at: timeField(form, "at", zone),
@@ -92,14 +103,13 @@ function JobNodes({ id }: { id: JobId }) {
 export function start(jobs: Job[]): Action {
   const ids = jobs.map(jobId);
   const single = ids.length === 1 ? ids[0] : undefined;
-  const params = single ? (jobs[0]?.spec?.params ?? []) : [];
   const zone = zoneFor(single);
   return {
     verb: t("Run now"),
     icon: "play",
     body: (
       <>
-        <ParamFields params={params} />
+        {single && jobs[0] && <JobParams job={jobs[0]} />}
         {single && <JobNodes id={single} />}
         <TimeField name="at" label={t("Start at")} zone={zone} hint={t("Leave empty to start now.")} />
         {ids.some((id) => !denial(inNamespaceOf(id))) && (
@@ -114,6 +124,6 @@ export function start(jobs: Job[]): Action {
         )}
       </>
     ),
-    targets: ids.map((id) => targetOf(id, params, zone, !!single)),
+    targets: ids.map((id) => targetOf(id, zone, !!single)),
   };
 }

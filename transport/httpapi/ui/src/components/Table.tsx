@@ -83,9 +83,12 @@ function classOf<T>(column: Column<T>, columns: Column<T>[]): string | undefined
   return column.show ?? (always[0]?.text ? phoneClassesWithName : phoneClasses)[always.indexOf(column) % 4];
 }
 
+const selectionOf = <T,>({ selection }: Props<T>) => (selection?.offered ? selection : undefined);
+
 /** A row that is not loaded is missing. */
 function Row<T>({ table, row, index }: { table: Props<T>; row?: T; index: number }) {
-  const { columns, keyOf, selection, isCurrent } = table;
+  const { columns, keyOf, outdated, isCurrent } = table;
+  const selection = selectionOf(table);
   const cells = columns.map((column, i) => (
     <td key={i} class={classOf(column, columns)}>
       {row !== undefined && column.cell(row)}
@@ -108,6 +111,7 @@ function Row<T>({ table, row, index }: { table: Props<T>; row?: T; index: number
             data-key="x"
             aria-label={t("Select {name}", { name: keyOf(row) })}
             checked={selection.has(row)}
+            disabled={outdated}
             onChange={(event) => selection.set([row], event.currentTarget.checked)}
           />
         </td>
@@ -133,7 +137,8 @@ function useBody<T>(table: Props<T>, first: number, last: number): VNode[] {
 
 /** A table of any length, of which only the rows in sight are rendered. */
 export function Table<T>(props: Props<T>) {
-  const { label, columns, rows, outdated, keyOf, onRange, main = false, selection, isCurrent } = props;
+  const { label, columns, rows, outdated, keyOf, onRange, main = false, isCurrent } = props;
+  const selection = selectionOf(props);
   const total = props.total ?? rows?.length ?? 0;
   const count = Math.min(total, maxRows);
   const rowHeight = tableRowHeight.value;

@@ -16,6 +16,8 @@ const step = 200;
 const maxSize = 2000;
 
 export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string; incomplete?: Missing }> {
+  /** The address that is being read. The rows are outdated while they are from another list. */
+  address: string;
   rows: T[] | undefined;
   outdated: boolean;
   /** The parameter of the address that holds the token of the page. */
@@ -40,6 +42,7 @@ export function usePagedList<T>(path: string, filter: Params, freshness: Freshne
   }, []);
   return {
     ...answer,
+    address,
     rows: answer.data?.items ?? (answer.error && []),
     outdated: listOf(answer.of) !== listOf(address),
     onRange,

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { asApiError } from "../api/client";
+import { denial, type Right } from "../api/identity";
 import { listOf, paramOf, type Answer } from "../api/query";
 import { readAll, type ListPage } from "../api/readAll";
 import { toast } from "./Toasts";
@@ -8,6 +9,8 @@ import { toast } from "./Toasts";
 const maxSelected = 10_000;
 
 export interface Selection<T> {
+  /** Whether the caller may do anything with selected rows. Otherwise the table has no checkboxes. */
+  offered: boolean;
   rows: T[];
   has: (row: T) => boolean;
   set: (rows: readonly T[], selected: boolean) => void;
@@ -48,27 +51,36 @@ function refresh<T>({ selected }: State<T>, list: List<T>, keyOf: (row: T) => st
   }
 }
 
-/** The selected rows of a list. Another filter starts with an empty selection. */
-export function useSelection<T>(list: List<T>, keyOf: (row: T) => string): Selection<T> {
-  const empty = (): State<T> => ({ list: listOf(list.of), selected: new Map() });
+/**
+ * The selected rows of the list at an address. Another filter starts with an empty selection at once, although `list` is
+ * still the previous list while it loads. The selection is offered to a caller who has one of the `rights`.
+ */
+export function useSelection<T>(
+  list: List<T>,
+  address: string,
+  keyOf: (row: T) => string,
+  rights: Right[] = [{ to: "operate" }],
+): Selection<T> {
+  const empty = (): State<T> => ({ list: listOf(address), selected: new Map() });
   const [current] = useState(() => ({ state: empty() }));
   const [, setRevision] = useState(0);
   const render = () => setRevision((n) => n + 1);
-  if (current.state.list !== listOf(list.of)) current.state = empty();
+  if (current.state.list !== listOf(address)) current.state = empty();
   const { state } = current;
-  refresh(state, list, keyOf);
+  const loaded = listOf(list.of) === state.list;
+  if (loaded) refresh(state, list, keyOf);
 
-  const items = list.data?.items ?? [];
+  const items = (loaded && list.data?.items) || [];
   const has = (row: T) => state.selected.has(keyOf(row));
   const set = (rows: readonly T[], selected: boolean) => {
-    for (const row of rows) {
+    for (const row of loaded ? rows : []) {
       if (selected) state.selected.set(keyOf(row), { row, seenIn: list.of });
       else state.selected.delete(keyOf(row));
     }
     if (!selected && state.status === "complete") state.status = undefined;
     render();
   };
-  const selectRest = async (address: string) => {
+  const selectRest = async () => {
     state.status = "loading";
     render();
     try {
@@ -82,10 +94,11 @@ export function useSelection<T>(list: List<T>, keyOf: (row: T) => string): Selec
     render();
   };
   return {
+    offered: rights.some((right) => !denial(right)),
     rows: [...state.selected.values()].map(({ row }) => row),
     has,
     set,
-    selectAll: () => (list.of && isPart(list) ? void selectRest(list.of) : set(items, true)),
+    selectAll: () => (loaded && !isPart(list) ? set(items, true) : void selectRest()),
     clear: () => {
       current.state = empty();
       render();

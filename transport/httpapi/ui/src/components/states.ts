@@ -27,7 +27,7 @@ const looks: [Tone, IconName, string][] = [
   ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed queued"],
-  ["idle", "dash", "cancelled not_started left standby none deleted muted revoked expired node_stopped node_left"],
+  ["idle", "dash", "cancelled not_started left standby none deleted silenced revoked expired node_stopped node_left"],
 ];
 
 const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));

@@ -3,6 +3,7 @@ import { BulkActions } from "../actions/ActionDialog";
 import { deleteJobs } from "../actions/deleteJobs";
 import { pause, release, resume } from "../actions/jobs";
 import { start } from "../actions/start";
+import { denial } from "../api/identity";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";
@@ -25,21 +26,21 @@ import { zoneFor } from "../time/zone";
 import { jobId, jobLabel, runPage, url } from "../urls";
 
 export const silenceText = ({ ends_at, by, reason }: Silence) =>
-  [t("Muted until {time}", { time: timeText(Date.parse(ends_at ?? ""), zoneFor()) }), by, reason].filter(Boolean).join(" · ");
+  [t("Silenced until {time}", { time: timeText(Date.parse(ends_at ?? ""), zoneFor()) }), by, reason].filter(Boolean).join(" · ");
 
 /** Marks a job or a node whose alerts are silenced. */
-export const Muted = ({ silence }: { silence?: Silence }) =>
+export const Silenced = ({ silence }: { silence?: Silence }) =>
   silence ? (
     <span title={silenceText(silence)}>
       {" "}
-      <Badge state="muted" />
+      <Badge state="silenced" />
     </span>
   ) : null;
 
 export const JobState = ({ job }: { job: Job }) => (
   <>
     <MainState job={job} />
-    <Muted silence={job.silence} />
+    <Silenced silence={job.silence} />
   </>
 );
 
@@ -59,6 +60,7 @@ function pauseText(job: Job) {
 /** How a job stands: what a person must know first. */
 function MainState({ job }: { job: Job }) {
   const failed = job.stats?.failed_in_row ?? 0;
+  if (job.deleted) return <Badge state="deleted" />;
   if (job.deleting) return <Badge state="deleting" />;
   if (job.paused)
     return (
@@ -81,7 +83,7 @@ export function NoJobs() {
   return (
     <>
       <p>{t("There are no jobs yet.")}</p>
-      <a href="/ui/edit">{t("Create the first job")}</a>
+      {!denial({ to: "apply" }) && <a href="/ui/edit">{t("Create the first job")}</a>}
     </>
   );
 }
@@ -106,17 +108,17 @@ function sortable(title: string, order: string): Pick<Column<Job>, "title" | "he
   return { title, head, sorted: !chosen ? undefined : order.startsWith("-") ? "descending" : "ascending" };
 }
 
-/** The width of the badge of a muted job, in spaces. */
-const mutedBadgeSpaces = 22;
+/** The width of the badge of a silenced job, in spaces. */
+const silencedBadgeSpaces = 26;
 
 const nameColumns = (): Column<Job>[] => [
   {
     ...sortable(t("Job"), "name"),
-    text: (job) => jobLabel(jobId(job)) + " ".repeat(job.silence ? mutedBadgeSpaces : 0),
+    text: (job) => jobLabel(jobId(job)) + " ".repeat(job.silence ? silencedBadgeSpaces : 0),
     cell: (job) => (
       <>
         <JobLink id={jobId(job)} />
-        <Muted silence={job.silence} />
+        <Silenced silence={job.silence} />
       </>
     ),
   },
@@ -129,6 +131,13 @@ const pauseColumns = (): Column<Job>[] => [
   { title: t("Paused by"), cell: (job) => actorText(job.pause?.by) },
   { title: t("Paused since"), width: timeWidth, cell: (job) => <Time at={job.paused_at} job={jobId(job)} /> },
   { title: t("Paused until"), width: timeWidth, cell: (job) => <Time at={job.resumes_at} job={jobId(job)} /> },
+];
+
+/** Replaces activityColumns in a list of deleted jobs. */
+const deletionColumns = (): Column<Job>[] => [
+  { title: t("Deleted at"), width: timeWidth, cell: (job) => <Time at={job.deleted_at} job={jobId(job)} /> },
+  { title: t("Deleted by"), cell: (job) => actorText(job.deleted_by) },
+  { title: t("Description"), show: "minor", cell: (job) => <span title={job.description}>{job.description}</span> },
 ];
 
 const scheduleColumn = (): Column<Job> => ({
@@ -164,6 +173,11 @@ const activityColumns = (state: string): Column<Job>[] => [
   { title: t("Description"), width: 130, show: "wide", cell: (job) => <span title={job.description}>{job.description}</span> },
 ];
 
+function detailColumns(state: string): Column<Job>[] {
+  if (state === "deleted") return deletionColumns();
+  return state === "paused" ? pauseColumns() : activityColumns(state);
+}
+
 export function Jobs() {
   const [range, setRange] = useState(windowOf(numberParam("row"), numberParam("row") + 30));
   const onRange = useCallback((first: number, last: number) => setRange(windowOf(first, last)), []);
@@ -177,7 +191,7 @@ export function Jobs() {
     per_page: range.limit,
   });
   const jobs = useQuery<JobList>(address, { on: ["job", "run", "fire"] });
-  const selection = useSelection(jobs, jobId);
+  const selection = useSelection(jobs, address, jobId);
   const total = jobs.data?.total;
   return (
     <Page
@@ -190,10 +204,12 @@ export function Jobs() {
             selection={selection}
             actions={[start, pause, resume, release, deleteJobs].map((action) => action(selection.rows))}
           />
-          <a class="button" href="/ui/edit">
-            <Icon name="plus" />
-            {t("New job")}
-          </a>
+          {!denial({ to: "apply" }) && (
+            <a class="button" href="/ui/edit">
+              <Icon name="plus" />
+              {t("New job")}
+            </a>
+          )}
         </>
       }
     >
@@ -205,21 +221,21 @@ export function Jobs() {
           name="state"
           label={t("State")}
           all={t("Any state")}
-          words={["active", "paused", "shadow", "failing", "late", "missed"]}
+          words={["active", "paused", "shadow", "failing", "late", "missed", "deleted"]}
         />
       </Filters>
       <Failure of={jobs} />
       <Table
         main
         label={t("Jobs")}
-        columns={[...nameColumns(), ...(filter.state === "paused" ? pauseColumns() : activityColumns(filter.state))]}
+        columns={[...nameColumns(), ...detailColumns(filter.state)]}
         rows={jobs.data?.items ?? (jobs.error && [])}
         outdated={listOf(jobs.of) !== listOf(address)}
         keyOf={jobId}
         total={total ?? 0}
         offset={Number(paramOf(jobs, "offset"))}
         onRange={onRange}
-        selection={selection}
+        selection={filter.state === "deleted" ? undefined : selection}
         empty={!jobs.error && <NoJobs />}
       />
     </Page>

@@ -2,6 +2,7 @@ import { BulkActions } from "../actions/ActionDialog";
 import { cancel, retry } from "../actions/runs";
 import type { RunRecord } from "../api/schema";
 import { Badge } from "../components/Badge";
+import { Export, type CsvFormat } from "../components/Export";
 import { Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { NodeLinks, pastJobColumn, RunLink } from "../components/Links";
 import { Page } from "../components/Page";
@@ -76,6 +77,29 @@ const failedRunColumns = () =>
     .filter(({ title }) => title !== t("State"))
     .map((column) => (column.title === t("Cause") ? { ...column, least: 300 } : column));
 
+const csvFields = [
+  "id",
+  "namespace",
+  "job",
+  "version",
+  "state",
+  "trigger",
+  "started_by",
+  "scheduled_at",
+  "started_at",
+  "ended_at",
+  "idle",
+  "side",
+  "command",
+  "error_line",
+] as const;
+
+const csv: CsvFormat<RunRecord> = {
+  name: "runs",
+  header: [...csvFields, "nodes", "cause"],
+  rowOf: (run) => [...csvFields.map((name) => run[name]), run.nodes?.join(" "), (run.failure ?? run.cause)?.text ?? run.reason],
+};
+
 const filterParams = ["state", "trigger", "node", "from", "to", "by", "failure_group"];
 
 export function Runs() {
@@ -84,12 +108,17 @@ export function Runs() {
     ...Object.fromEntries(filterParams.map((name) => [name, param(name)])),
   };
   const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
-  const selection = useSelection(runs, (run) => run.id);
+  const selection = useSelection(runs, runs.address, (run) => run.id);
   return (
     <Page
       title={t("Runs")}
       fill
-      actions={<BulkActions selection={selection} actions={[retry(selection.rows), cancel(selection.rows)]} />}
+      actions={
+        <>
+          <BulkActions selection={selection} actions={[retry(selection.rows), cancel(selection.rows)]} />
+          <Export address={runs.address} format={csv} />
+        </>
+      }
     >
       <Filters>
         <JobFilters />

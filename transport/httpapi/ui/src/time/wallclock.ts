@@ -52,11 +52,11 @@ export function offsetText(time: number, zone: string): string {
 export const zoneLabel = (zone: string) =>
   /^Etc\/GMT[+-]/.test(zone) ? zone : zone.slice(zone.lastIndexOf("/") + 1).replaceAll("_", " ");
 
-const units: Record<string, number> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: second, m: minute, h: hour, d: day };
+const units: Record<string, number> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: second, m: minute, h: hour, d: day, w: 7 * day };
 
 /** Reads a duration of the API, such as "1m30s" or "-24h". NaN if it is none. */
 export function parseDuration(text: string): number {
-  const part = /(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h|d)/g;
+  const part = /(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h|d|w)/g;
   if (!/^[ +-]?\d/.test(text) || text.replace(/^[ +-]/, "").replace(part, "") !== "") return NaN;
   let sum = 0;
   for (const [, amount, unit = ""] of text.matchAll(part)) sum += Number(amount) * (units[unit] ?? NaN);

@@ -1,10 +1,9 @@
 import { useState } from "preact/hooks";
 import { ActionButton, field, type Action } from "../../actions/ActionDialog";
 import { Check, Field, listField, Select } from "../../actions/fields";
-import { silenceValues, SilenceFields, silenceSubject, unmute } from "../../actions/silences";
-import { send } from "../../api/client";
+import { createSilence, expireSilence, silenceSubject, type Scope } from "../../actions/silences";
 import { denial } from "../../api/identity";
-import type { CreateSilence, Silence } from "../../api/schema";
+import type { Silence } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { filtered, FixedFilter } from "../../components/Filters";
 import { Page } from "../../components/Page";
@@ -41,7 +40,7 @@ function ScopeFields() {
   );
 }
 
-const scopeOf = (form: FormData): Omit<CreateSilence, "for"> => ({
+const scopeOf = (form: FormData): Scope => ({
   namespace: field(form, "namespace").trim(),
   job: field(form, "job").trim(),
   labels: listField(form, "labels"),
@@ -51,19 +50,7 @@ const scopeOf = (form: FormData): Omit<CreateSilence, "for"> => ({
 const newSilence = (): Action => ({
   verb: t("Create a silence"),
   icon: "plus",
-  body: (
-    <>
-      <ScopeFields />
-      <SilenceFields />
-    </>
-  ),
-  targets: [
-    {
-      name: "",
-      requires: { to: "operate" },
-      perform: (form) => send("POST", "/v1/silences", { ...scopeOf(form), ...silenceValues(form) }),
-    },
-  ],
+  ...createSilence("", { to: "operate" }, scopeOf, <ScopeFields />),
 });
 
 const columns = (): Column<Silence>[] => [
@@ -75,12 +62,12 @@ const columns = (): Column<Silence>[] => [
       </strong>
     ),
   },
-  { title: t("State"), width: 110, show: "minor", cell: ({ ended }) => <Badge state={ended ? "expired" : "muted"} /> },
+  { title: t("State"), width: 110, show: "minor", cell: ({ ended }) => <Badge state={ended ? "expired" : "silenced"} /> },
   { title: t("Ends"), width: 180, cell: (silence) => <Time at={silence.ends_at} /> },
   { title: t("Reason"), cell: ({ reason }) => <Words text={reason} /> },
   { title: t("By"), width: 130, show: "minor", cell: ({ by }) => <Words text={by} /> },
   { title: t("Held back"), width: 100, show: "minor", cell: ({ suppressed }) => count(suppressed) },
-  { ...actionColumn((silence) => (silence.ended ? [] : [{ ...unmute(silence), verb: t("Expire") }])), width: 100 },
+  { ...actionColumn((silence) => (silence.ended ? [] : [expireSilence(silence)])), width: 150 },
 ];
 
 export function Silences() {

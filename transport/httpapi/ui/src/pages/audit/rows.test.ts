@@ -10,7 +10,7 @@ void test("a row is split into its verb, its objects and its details", () => {
     ["pause_many", "jobs --namespace web: resume", "resumed|jobs --namespace web"],
     ["retry_shards", "job a: run 01ABC, task load", "retried|job a|run 01ABC|task load"],
     ["decide_approval", "job a: run 01ABC, task ok: rejected", "rejected|job a|run 01ABC|task ok"],
-    ["put_silence", "node n1: silence abc for 2h: silence x", "muted|node n1|silence abc|for 2h: silence x"],
+    ["put_silence", "node n1: silence abc for 2h: silence x", "silenced|node n1|silence abc|for 2h: silence x"],
     ["expire_silence", "jobs with a=b in all namespaces: silence abc", "ended|silence abc|jobs with a=b in all namespaces"],
     ["put_token", "token ci: viewer (isolated=true)", "created|token ci|viewer (isolated=true)"],
     ["future_command", "settings", "future_command|settings"],

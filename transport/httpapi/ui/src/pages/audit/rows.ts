@@ -64,7 +64,7 @@ const commands = {
   created: "put_token",
   revoked: "delete_token",
   ended: "end_sessions expire_silence",
-  muted: "put_silence",
+  silenced: "put_silence",
   enrolled: "register_worker",
   backup_restored: "restore_backup",
 };

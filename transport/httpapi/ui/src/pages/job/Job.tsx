@@ -2,7 +2,9 @@ import type { JSX } from "preact";
 import { ActionButton } from "../../actions/ActionDialog";
 import { deleteJobs } from "../../actions/deleteJobs";
 import { pause, release, resume } from "../../actions/jobs";
+import { silenceAction } from "../../actions/silences";
 import { start } from "../../actions/start";
+import { denial } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -124,10 +126,13 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
       <ActionButton primary action={start(jobs)} shortcut="r" />
       <ActionButton action={job.paused ? resume(jobs) : pause(jobs)} />
       <ActionButton action={release(jobs)} />
-      <a class="button" href={url("/ui/edit", { job: id })}>
-        <Icon name="edit" />
-        {t("Edit")}
-      </a>
+      <ActionButton action={silenceAction({ namespace, job: name }, job.silence)} />
+      {!denial({ to: "apply", namespace }) && (
+        <a class="button" href={url("/ui/edit", { job: id })}>
+          <Icon name="edit" />
+          {t("Edit")}
+        </a>
+      )}
       <ActionButton action={deleteJobs(jobs)} />
     </>
   );
@@ -144,7 +149,7 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
       {deleted && (
         <Notice tone="warn">
           {t("This job has been deleted. Only its history is kept.")}{" "}
-          <a href={jobPage(id, "versions")}>{t("Restore a version")}</a>
+          {!denial({ to: "apply", namespace }) && <a href={jobPage(id, "versions")}>{t("Restore a version")}</a>}
         </Notice>
       )}
       {job?.description && <p class="description">{job.description}</p>}

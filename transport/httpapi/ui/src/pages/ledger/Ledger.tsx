@@ -2,11 +2,12 @@ import { ActionButton, BulkActions } from "../../actions/ActionDialog";
 import { healPeriod, makeUpActions, skipReasons } from "../../actions/backfills";
 import type { Fire } from "../../api/schema";
 import { Outcome } from "../../components/Badge";
+import { Export, type CsvFormat } from "../../components/Export";
 import { chosenNamespace, Filters, jobFilter, JobFilters, WordFilter } from "../../components/Filters";
 import { pastJobColumn, RunLink } from "../../components/Links";
 import { Page } from "../../components/Page";
 import { HistoryTable, usePagedList } from "../../components/paging";
-import { useSelection } from "../../components/selection";
+import { useSelection, type Selection } from "../../components/selection";
 import { RangeFilter } from "../../components/RangeFilter";
 import { RunDuration } from "../../components/RunDuration";
 import { tightTimeWidth, type Column } from "../../components/Table";
@@ -15,9 +16,9 @@ import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
+import { parseTime } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { jobId } from "../../urls";
-import { Export } from "./Export";
 import { FireDialog, fireKey, MakeUp } from "./FireDialog";
 
 const keyOf = (fire: Fire) => fireKey(jobId(fire), fire.scheduled_at);
@@ -61,6 +62,32 @@ const columns = (): Column<Fire>[] => [
   { title: t("Run"), width: 134, show: "minor", cell: (fire) => <RunLink id={fire.run_id ?? fire.healed_by} /> },
 ];
 
+const csvFields = [
+  "scheduled_at",
+  "until",
+  "count",
+  "namespace",
+  "job",
+  "version",
+  "outcome",
+  "reason",
+  "result",
+  "started_at",
+  "ended_at",
+  "run_id",
+  "no_work",
+  "healed",
+  "healed_by",
+  "heal_result",
+  "undone",
+] as const;
+
+const csv: CsvFormat<Fire> = {
+  name: "ledger",
+  header: [...csvFields, "cause"],
+  rowOf: (fire) => [...csvFields.map((name) => ({ count: 1, ...fire })[name]), (fire.failure ?? fire.cause)?.text],
+};
+
 const outcomes = ["succeeded", "failed", "skipped", "cancelled", "ran", "undecided"];
 const reasons = [...skipReasons, "lost"];
 
@@ -70,6 +97,25 @@ function filterText(): string {
   return [chosenNamespace(), job, q && `*${q}*`, ...label].filter(Boolean).join(" ") || t("All jobs");
 }
 
+/** The times of a heal that follows the filters for outcome and reason. It is undefined if a heal would take other times too. */
+function timesOfFilter(): string | undefined {
+  const [outcome, reason] = [param("outcome"), param("reason")];
+  if (outcome && outcome !== "skipped") return undefined;
+  if (reason) return skipReasons.includes(reason) ? reason : undefined;
+  return outcome ? "" : "undone";
+}
+
+/** Makes up the times that the filters select: as a period if a heal can express them, and otherwise row by row. */
+function MakeUpButton({ selection, rows }: { selection: Selection<Fire>; rows: Fire[] }) {
+  const times = timesOfFilter();
+  if (times !== undefined) {
+    const [from, to] = [parseTime(param("from"), clusterTime()), parseTime(param("to"), clusterTime())];
+    return <ActionButton action={healPeriod(jobFilter(), filterText(), zoneFor(), { from, to, times })} />;
+  }
+  if (!selection.offered || !makeUpActions(rows).some(({ targets }) => targets.length > 0)) return null;
+  return <button onClick={selection.selectAll}>{t("Select all to make up")}</button>;
+}
+
 /** The outcome of every due time. */
 export function Ledger() {
   const filter = {
@@ -77,12 +123,12 @@ export function Ledger() {
     ...Object.fromEntries(["outcome", "reason", "from", "to"].map((name) => [name, param(name)])),
   };
   const fires = usePagedList<Fire>("/v1/fires", filter, { on: ["fire", "run"] });
-  const selection = useSelection(fires, keyOf);
+  const selection = useSelection(fires, fires.address, keyOf);
   const actions = (
     <>
       <BulkActions selection={selection} actions={makeUpActions(selection.rows)} />
-      {selection.rows.length === 0 && <ActionButton action={healPeriod(jobFilter(), filterText(), zoneFor())} />}
-      <Export filter={filter} />
+      {selection.rows.length === 0 && <MakeUpButton selection={selection} rows={fires.rows ?? []} />}
+      <Export address={fires.address} format={csv} />
     </>
   );
   return (

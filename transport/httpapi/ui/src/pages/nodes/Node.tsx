@@ -1,5 +1,6 @@
 import { ActionButton } from "../../actions/ActionDialog";
 import { drain, editLabels, putInUse } from "../../actions/nodes";
+import { silenceAction } from "../../actions/silences";
 import { useQuery } from "../../api/query";
 import type { Node as ApiNode, NodeDetails, NodeError, RunRecordList, StartRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -14,7 +15,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { jobId, nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
-import { Muted } from "../Jobs";
+import { Silenced } from "../Jobs";
 import { ClockOffset, Fault, Lease, live, Load, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
 
 function LastingError({ error: { kind, namespace, job, text, fix, since, more } }: { error: NodeError }) {
@@ -149,6 +150,7 @@ export function Node({ name }: { name: string }) {
     <>
       <ActionButton primary action={putInUse(nodes)} />
       {node && <ActionButton action={editLabels(node)} />}
+      {node && <ActionButton action={silenceAction({ node: node.name }, node.silence)} />}
       <ActionButton action={drain(nodes, readyIn(summary))} />
     </>
   );
@@ -159,7 +161,7 @@ export function Node({ name }: { name: string }) {
         node && (
           <>
             <Badge state={node.status} />
-            <Muted silence={node.silence} />
+            <Silenced silence={node.silence} />
           </>
         )
       }

@@ -1,6 +1,7 @@
 import { ActionButton, BulkActions } from "../../actions/ActionDialog";
 import { runCommand } from "../../actions/command";
 import { drain, putInUse } from "../../actions/nodes";
+import type { Right } from "../../api/identity";
 import { useQuery, type Freshness } from "../../api/query";
 import type { Node, NodeList, NodeSummary } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -93,6 +94,10 @@ const columns = (): Column<Node>[] => [
   { title: t("Version"), show: "minor", cell: ({ version }) => <span title={version}>{version}</span> },
 ];
 
+const serverList = "/v1/nodes?role=server&per_page=1000";
+/** The rights to drain the selected nodes, and to run a command on them. */
+const nodeRights: Right[] = [{ to: "administer" }, { to: "apply" }];
+
 const pageSize = 100;
 const statuses = ["ready", "suspect,down", "faulty", "draining", "maintenance", "standby", "left"];
 
@@ -103,7 +108,7 @@ function Workers({ summary }: { summary: NodeSummary }) {
   const matching = useSummary(filter).data?.workers;
   const address = url("/v1/nodes", { role: "worker", ...filter, page_token: param("page"), per_page: pageSize });
   const workers = useQuery<NodeList>(address, live);
-  const selection = useSelection(workers, ({ name }) => name);
+  const selection = useSelection(workers, address, ({ name }) => name, nodeRights);
   const next = workers.data?.next_page_token;
   const shown = workers.data?.items.length ?? 0;
   return (
@@ -148,9 +153,9 @@ function Workers({ summary }: { summary: NodeSummary }) {
 }
 
 export function Nodes() {
-  const servers = useQuery<NodeList>("/v1/nodes?role=server&per_page=1000", live);
+  const servers = useQuery<NodeList>(serverList, live);
   const summary = useSummary().data;
-  const selection = useSelection(servers, ({ name }) => name);
+  const selection = useSelection(servers, serverList, ({ name }) => name, nodeRights);
   return (
     <Page
       title={t("Nodes")}

@@ -57,7 +57,7 @@ function casesOf(problems: Problem[], details: Job[] = []): Case[] {
 }
 
 export function Attention({ health }: { health: Answer<ClusterHealth> }) {
-  const [showMuted, setShowMuted] = useState(false);
+  const [showSilenced, setShowSilenced] = useState(false);
   const [showAll, setShowAll] = useState(false);
   const ns = chosenNamespace();
   const state = "failing,missed";
@@ -65,15 +65,15 @@ export function Attention({ health }: { health: Answer<ClusterHealth> }) {
   const details = useQuery<JobList>(address, { on: ["run", "fire", "job", "audit"] }).data;
   const all = casesOf(problemsOf(health.data), details?.items);
   const loud = all.filter(({ problem }) => !problem.silenced_until);
-  const muted = all.filter(({ problem }) => problem.silenced_until);
+  const silenced = all.filter(({ problem }) => problem.silenced_until);
   const shown = loud.slice(0, showAll ? undefined : maxCases);
-  // Muted problems come first, so that they appear next to the button that shows them.
-  const cases = [...(showMuted ? inFixedOrder(muted) : []), ...inFixedOrder(shown)];
+  // Silenced problems come first, so that they appear next to the button that shows them.
+  const cases = [...(showSilenced ? inFixedOrder(silenced) : []), ...inFixedOrder(shown)];
   const actions = (
     <>
-      {muted.length > 0 && (
-        <button class="link" aria-expanded={showMuted} onClick={() => setShowMuted(!showMuted)}>
-          {showMuted ? t("Hide muted") : t("Show {n} muted", { n: muted.length })}
+      {silenced.length > 0 && (
+        <button class="link" aria-expanded={showSilenced} onClick={() => setShowSilenced(!showSilenced)}>
+          {showSilenced ? t("Hide silenced") : t("Show {n} silenced", { n: silenced.length })}
         </button>
       )}
       {loud.length > shown.length && (
@@ -85,7 +85,7 @@ export function Attention({ health }: { health: Answer<ClusterHealth> }) {
       <a href={url("/ui/failures", { ns })}>{t("Failures of the last day")}</a>
     </>
   );
-  const explained = [...loud.slice(0, maxCases), ...muted.slice(0, maxCases)];
+  const explained = [...loud.slice(0, maxCases), ...silenced.slice(0, maxCases)];
   const row = (entry: Case) => {
     const { problem, jobs } = entry;
     const key = caseKey(entry);
@@ -96,7 +96,7 @@ export function Attention({ health }: { health: Answer<ClusterHealth> }) {
       <ProblemCase key={key} problem={problem} />
     );
   };
-  const empty = muted.length > 0 ? t("All current problems are muted.") : t("Nothing needs attention.");
+  const empty = silenced.length > 0 ? t("All current problems are silenced.") : t("Nothing needs attention.");
   return (
     <Card title={t("Needs attention")} actions={actions} class="attention">
       <Await of={health}>{() => (cases.length === 0 ? <Empty>{empty}</Empty> : <ul class="list">{cases.map(row)}</ul>)}</Await>

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
 import { pause } from "../../actions/jobs";
 import { retry } from "../../actions/runs";
-import { mute, unmute } from "../../actions/silences";
+import { silenceAction } from "../../actions/silences";
 import { useQuery } from "../../api/query";
 import type { FireList, Job, LogLines, Run, RunRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -106,7 +106,7 @@ export function JobCase({ job, explain }: { job: Job; explain: boolean }) {
           )}
           <ActionButton action={retry(run ? [run] : [])} shortcut="r" />
           <ActionButton action={pause([job])} />
-          <ActionButton action={job.silence ? unmute(job.silence) : mute(job)} />
+          <ActionButton action={silenceAction({ namespace: job.namespace, job: job.name }, job.silence)} />
         </div>
       </div>
       {job.silence && <p class="muted">{silenceText(job.silence)}</p>}
