@@ -86,7 +86,7 @@ func (c *change) checkSecret(s, old *model.StoredSecret) error {
 func applyDeleteSecret(c *change, cmd *DeleteSecret) (any, error) {
 	old := c.Secret(cmd.Namespace, cmd.Name)
 	if old == nil {
-		return nil, fmt.Errorf("secret %s: %w", model.Clip(cmd.Name, model.MaxNameLength), model.ErrNotFound)
+		return nil, model.Reason("no_secret").Errorf("secret %s: %w", model.Clip(cmd.Name, model.MaxNameLength), model.ErrNotFound)
 	}
 	c.remove(tableSecrets, old)
 	return old, nil

@@ -38,7 +38,7 @@ func applyPutToken(c *change, cmd *PutToken) (any, error) {
 		return nil, fmt.Errorf("%w: token %s would have expired at %s", model.ErrInvalid, t.Name, t.ExpiresAt)
 	}
 	if c.liveToken(t.Name, cmd.At) != nil {
-		return nil, fmt.Errorf("%w: there is a token %s: revoke it first, or take another name", model.ErrConflict, t.Name)
+		return nil, model.Reason("token_exists").Errorf("%w: there is a token %s: revoke it first, or take another name", model.ErrConflict, t.Name)
 	}
 	if err := makeTokenRoom(c, cmd.At); err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func applyDeleteToken(c *change, cmd *DeleteToken) (any, error) {
 		revoked = &t
 	}
 	if revoked == nil {
-		return nil, fmt.Errorf("token %s: %w", model.Clip(cmd.Name, model.MaxNameLength), model.ErrNotFound)
+		return nil, model.Reason("no_token").Errorf("token %s: %w", model.Clip(cmd.Name, model.MaxNameLength), model.ErrNotFound)
 	}
 	return revoked, nil
 }

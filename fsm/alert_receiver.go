@@ -96,9 +96,9 @@ func applyDeleteReceiver(c *change, cmd *DeleteReceiver) (any, error) {
 	r := c.Receiver(cmd.Receiver)
 	switch {
 	case r == nil:
-		return nil, fmt.Errorf("receiver %s: %w", cmd.Receiver, model.ErrNotFound)
+		return nil, model.Reason("no_receiver").Errorf("receiver %s: %w", cmd.Receiver, model.ErrNotFound)
 	case r.Jobs > 0:
-		return nil, fmt.Errorf("%w: receiver %s is named by %d jobs: remove its block from them first", model.ErrConflict, cmd.Receiver, r.Jobs)
+		return nil, model.Reason("receiver_in_use").Errorf("%w: receiver %s is named by %d jobs: remove its block from them first", model.ErrConflict, cmd.Receiver, r.Jobs)
 	}
 	clearReceiver(c, cmd.Receiver, "its receiver was deleted")
 	c.remove(tableReceivers, r)

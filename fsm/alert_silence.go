@@ -66,13 +66,14 @@ func (v *View) checkSilence(cmd *PutSilence) error {
 	case cmd.ID == "" || len(cmd.ID) > maxSilenceID:
 		return fmt.Errorf("%w: the ID of a silence must have 1 to %d bytes", model.ErrInvalid, maxSilenceID)
 	case cmd.For <= 0 || cmd.For > model.MaxSilenceDuration:
-		return fmt.Errorf("%w: a silence cannot last %s: choose a duration such as 2h, up to %d days", model.ErrInvalid, silenceLength(cmd.For), model.MaxSilenceDuration/model.Day)
+		return model.Reason("silence_duration").Errorf(
+			"%w: a silence cannot last %s: choose a duration such as 2h, up to %d days", model.ErrInvalid, silenceLength(cmd.For), int64(model.MaxSilenceDuration/model.Day))
 	case len(cmd.Reason) > model.MaxSilenceReason:
-		return fmt.Errorf("%w: the reason has %d bytes: shorten it to %d", model.ErrInvalid, len(cmd.Reason), model.MaxSilenceReason)
+		return model.Reason("reason_too_long").Errorf("%w: the reason has %d bytes: shorten it to %d", model.ErrInvalid, len(cmd.Reason), model.MaxSilenceReason)
 	case job.Name != "" && v.Job(job) == nil:
-		return fmt.Errorf(`job %s: %w: "rota jobs" lists the jobs`, job, model.ErrNotFound)
+		return model.Reason("no_job").Errorf(`job %s: %w: "rota jobs" lists the jobs`, job, model.ErrNotFound)
 	case cmd.Scope.Node != "" && v.NodeByName(cmd.Scope.Node) == nil:
-		return fmt.Errorf(`node %.128s: %w: "rota nodes" lists the nodes`, cmd.Scope.Node, model.ErrNotFound)
+		return model.Reason("no_node").Errorf(`node %.128s: %w: "rota nodes" lists the nodes`, cmd.Scope.Node, model.ErrNotFound)
 	}
 	return nil
 }
@@ -106,11 +107,11 @@ func makeRoomForSilence(c *change, cmd *PutSilence) error {
 	c.chargeReads(total)
 	switch {
 	case len(cmd.Scope.Labels) > 0 && byLabel >= model.MaxLabelSilences:
-		return fmt.Errorf("%w: the namespace already has %d active silences by label, which is the limit: %s", model.ErrConflict, byLabel, advice)
+		return model.Reason("too_many_silences").Errorf("%w: the namespace already has %d active silences by label, which is the limit: %s", model.ErrConflict, byLabel, advice)
 	case active >= model.MaxNamespaceSilences:
-		return fmt.Errorf("%w: %d such silences are already active, which is the limit: %s", model.ErrConflict, active, advice)
+		return model.Reason("too_many_silences").Errorf("%w: %d such silences are already active, which is the limit: %s", model.ErrConflict, active, advice)
 	case total >= model.MaxSilences && oldest == nil:
-		return fmt.Errorf("%w: the cluster already has %d silences, which is the limit: %s", model.ErrConflict, total, advice)
+		return model.Reason("too_many_silences").Errorf("%w: the cluster already has %d silences, which is the limit: %s", model.ErrConflict, total, advice)
 	case total >= model.MaxSilences:
 		c.remove(tableSilences, oldest)
 	}
@@ -133,7 +134,7 @@ func applyExpireSilence(c *change, cmd *ExpireSilence) (any, error) {
 
 // NoSilence returns the error for an unknown silence. It wraps model.ErrNotFound.
 func NoSilence(id string) error {
-	return fmt.Errorf(`silence %.64s: %w: "rota silence list" shows the silences`, id, model.ErrNotFound)
+	return model.Reason("no_silence").Errorf(`silence %.64s: %w: "rota silence list" shows the silences`, id, model.ErrNotFound)
 }
 
 func applyAdvanceSilence(c *change, cmd *AdvanceSilence) (any, error) {

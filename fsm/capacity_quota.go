@@ -119,7 +119,7 @@ func (v *View) checkJobQuotas(results []model.PutResult) error {
 			continue
 		}
 		if quota := v.Quota(namespace); quota != nil && quota.MaxJobs != nil && v.jobsIn(namespace) > *quota.MaxJobs {
-			return fmt.Errorf("%w: namespace %s would have %d jobs, but max_jobs is %d: delete some jobs, or ask an admin to raise the quota",
+			return model.Reason("job_quota").Errorf("%w: namespace %s would have %d jobs, but max_jobs is %d: delete some jobs, or ask an admin to raise the quota",
 				model.ErrQuota, namespace, v.jobsIn(namespace), *quota.MaxJobs)
 		}
 	}
@@ -132,7 +132,7 @@ func (v *View) checkWaitingQuota(namespace string) error {
 	if quota == nil || quota.MaxWaiting == nil || v.waitingIn(namespace) < *quota.MaxWaiting {
 		return nil
 	}
-	return fmt.Errorf("%w: namespace %s has %d waiting runs, and max_waiting is %d: wait until some have started, or cancel some",
+	return model.Reason("waiting_quota").Errorf("%w: namespace %s has %d waiting runs, and max_waiting is %d: wait until some have started, or cancel some",
 		model.ErrQuota, namespace, v.waitingIn(namespace), *quota.MaxWaiting)
 }
 

@@ -145,7 +145,7 @@ func obstacleFor(b *model.Backfill, version *model.JobVersion) string {
 
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	if cmd.Trigger != model.TriggerHeal && cmd.Trigger != model.TriggerBackfill || cmd.Parallel < 0 || cmd.Parallel > model.MaxParallel {
-		return nil, fmt.Errorf("%w: %.20s with parallel %d: use 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
+		return nil, model.Reason("invalid_parallel").Errorf("%w: %.20s with parallel %d: use 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
 	}
 	if err := c.Settings().CheckFormat(model.OpQueueBackfills); err != nil {
 		return nil, err
@@ -204,7 +204,7 @@ func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) erro
 		return err
 	}
 	if v.Job(j.Job).Version != given.Version {
-		return fmt.Errorf("%w: job %s is no longer at version %d: repeat the request", model.ErrConflict, j.Job, given.Version)
+		return model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: repeat the request", model.ErrConflict, j.Job, given.Version)
 	}
 	if size := len(model.Marshal(given.Params)); size*len(j.Times) > model.MaxBackfillParamBytes {
 		return fmt.Errorf("%w: the params take %d bytes for each of %d times, and at most %d bytes are allowed in all: ask for a shorter period",

@@ -67,7 +67,7 @@ func (v *View) checkRunsUnbound(key model.JobKey) error {
 }
 
 func boundError(p *model.Pause, key model.JobKey, consequence string) error {
-	return fmt.Errorf(`%w: job %s is under a binding pause (set%s at %s), so %s: an admin ends the pause with "rota resume %s"`,
+	return model.Reason("binding_pause").Errorf(`%w: job %s is under a binding pause (set%s at %s), so %s: an admin ends the pause with "rota resume %s"`,
 		model.ErrConflict, key, model.By(p.By), p.At.Seconds(), consequence, p.PauseScope)
 }
 

@@ -163,7 +163,7 @@ func applyDeleteCalendar(c *change, cmd *DeleteCalendar) (any, error) {
 		users = append(users, version.Name)
 	}
 	if len(users) > 0 {
-		return nil, fmt.Errorf("%w: calendar %s is named by the jobs %s: change or delete them first", model.ErrConflict, cmd.Calendar, few(users))
+		return nil, model.Reason("calendar_in_use").Errorf("%w: calendar %s is named by the jobs %s: change or delete them first", model.ErrConflict, cmd.Calendar, few(users))
 	}
 	c.remove(tableCalendars, calendar)
 	return nil, nil

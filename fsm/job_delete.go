@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"fmt"
 	"iter"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
@@ -19,7 +18,7 @@ type DeleteJob struct {
 func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 	old := c.Job(cmd.Job)
 	if old == nil {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", cmd.Job, model.ErrNotFound)
 	}
 	if old.Deleting {
 		return nil, nil

@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -28,7 +27,7 @@ func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 	case cmd.Paused && !old.Paused:
 		pauseJob(c, old, pause, cmd.At)
 	case cmd.Paused && cmd.Until != 0 && old.PausedUntil == 0 && c.Version(cmd.Job, old.Version).Outline().Paused:
-		return nil, fmt.Errorf("%w: job %s is already paused by its file, and a time limit would start it: to run it again, remove paused = true", model.ErrConflict, cmd.Job)
+		return nil, model.Reason("paused_by_file").Errorf("%w: job %s is already paused by its file, and a time limit would start it: to run it again, remove paused = true", model.ErrConflict, cmd.Job)
 	case cmd.Paused:
 		if changesOwnPause(old, pause) {
 			keepPausedByName(c, *old, pause, cmd.At)

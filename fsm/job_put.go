@@ -86,7 +86,7 @@ func checkPut(c *change, p *model.PutJob, at model.Time) error {
 		return model.JobExists(key)
 	}
 	if p.Version != 0 && (job == nil || job.Version != p.Version) {
-		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, p.Version)
+		return model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, p.Version)
 	}
 	return nil
 }

@@ -1,8 +1,6 @@
 package fsm
 
 import (
-	"fmt"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -29,5 +27,5 @@ var shadowCause = &model.Cause{Kind: model.CauseShadow, Text: "the job was in sh
 
 // inShadow is the refusal of what would start a job that is in shadow mode.
 func inShadow(job model.JobKey) error {
-	return fmt.Errorf(`%w: job %s is in shadow mode: "rota shadow release" activates it`, model.ErrConflict, job)
+	return model.Reason("job_in_shadow").Errorf(`%w: job %s is in shadow mode: "rota shadow release" activates it`, model.ErrConflict, job)
 }

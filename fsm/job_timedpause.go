@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
 
@@ -19,7 +18,7 @@ func (v *View) CheckPauseTerms(until model.Time, reason string) error {
 	case until == 0 && reason == "":
 		return nil
 	case len(reason) > model.MaxPauseReason:
-		return fmt.Errorf("%w: the reason for the pause has %d bytes, at most %d are allowed", model.ErrInvalid, len(reason), model.MaxPauseReason)
+		return model.Reason("reason_too_long").Errorf("%w: the reason for the pause has %d bytes, at most %d are allowed", model.ErrInvalid, len(reason), model.MaxPauseReason)
 	}
 	return v.Settings().CheckFeature(model.FeatureTimedPauses)
 }

@@ -31,7 +31,7 @@ func applySetNodeLabels(c *change, cmd *SetNodeLabels) (any, error) {
 	case old == nil:
 		return nil, fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
 	case !old.Worker:
-		return nil, fmt.Errorf("%w: node %s is a server, whose labels come from its settings: change them there, and reload the agent", model.ErrConflict, old.Name)
+		return nil, model.Reason("server_labels").Errorf("%w: node %s is a server, whose labels come from its settings: change them there, and reload the agent", model.ErrConflict, old.Name)
 	case old.Removed():
 		return nil, fmt.Errorf("%w: worker %s was removed from the cluster", model.ErrConflict, old.Name)
 	}

@@ -54,7 +54,7 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 func applyRetryRunWithOptions(c *change, cmd *RetryRunWithOptions) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
+		return nil, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if cmd.Number <= run.Retries {
 		return run, nil
@@ -120,13 +120,13 @@ func (v *View) mayRetry(run *model.Run, at model.Time) error {
 	case job.Deleting:
 		return fmt.Errorf("job %s: %w", run.JobKey(), model.ErrDeleting)
 	case !run.State.Ended():
-		return fmt.Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", model.ErrConflict, run.ID, run.State)
+		return model.Reason("run_active").Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", model.ErrConflict, run.ID, run.State)
 	case run.State == model.RunSucceeded:
-		return fmt.Errorf("%w: run %s has succeeded: there is nothing to retry", model.ErrConflict, run.ID)
+		return model.Reason("run_succeeded").Errorf("%w: run %s has succeeded: there is nothing to retry", model.ErrConflict, run.ID)
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
 		return errNotDue(run)
 	case v.Version(run.JobKey(), run.Version) == nil:
-		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s uses: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
+		return model.Reason("run_version_removed").Errorf("%w: job %s no longer keeps version %d, which run %s uses: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
 	}
 	return v.checkNotRepeated(run)
 }
@@ -145,7 +145,7 @@ func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.
 		case gate != nil:
 			armed = append(armed, gate)
 		default:
-			return nil, nil, fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
+			return nil, nil, model.Reason("run_overlaps").Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
 		}
 	}
 	return armed, behind, nil

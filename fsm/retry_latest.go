@@ -13,7 +13,7 @@ import (
 func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	old := v.Run(cmd.RetryOf)
 	if old == nil || old.JobKey() != cmd.Job {
-		return model.Origin{}, fmt.Errorf("run %s: %w", cmd.RetryOf, model.ErrNotFound)
+		return model.Origin{}, model.Reason("no_run").Errorf("run %s: %w", cmd.RetryOf, model.ErrNotFound)
 	}
 	if old.ID == cmd.ID {
 		return model.Origin{}, fmt.Errorf("%w: run %s cannot repeat itself: use another Idempotency-Key", model.ErrConflict, old.ID)
@@ -42,7 +42,7 @@ func (v *View) checkNotRepeated(r *model.Run) error {
 	if r.FireTime() != 0 {
 		again = "rota backfill " + r.JobKey().String() + " --again --from " + r.FireTime().Seconds() + " --to " + r.FireTime().Add(model.LateAfter).Seconds()
 	}
-	return fmt.Errorf("%w: run %s has been repeated by run %s, which %s; to do the work once more, use %q", model.ErrConflict, r.ID, other, did, again)
+	return model.Reason("run_repeated").Errorf("%w: run %s has been repeated by run %s, which %s; to do the work once more, use %q", model.ErrConflict, r.ID, other, did, again)
 }
 
 // SuccessorOf returns a run that does the work of the ended run r, and is active or has succeeded. did says which of

@@ -112,7 +112,7 @@ func approvalOrFirst(first, second *model.Task) *model.Task {
 }
 
 func (p *retryPlan) errNotMarked(task, why string) error {
-	return fmt.Errorf("%w: task %s of run %s cannot be marked as done, because %s", model.ErrConflict, task, p.run.ID, why)
+	return model.Reason("cannot_mark_done").Errorf("%w: task %s of run %s cannot be marked as done, because %s", model.ErrConflict, task, p.run.ID, why)
 }
 
 // whyNotMarked returns why a task's place in the run forbids a mark, or "". ancestor is a reopened ancestor, or nil.

@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -68,7 +67,7 @@ func (v *View) checkOrderAfterRetry(r *model.Run, task string) error {
 		if ended {
 			active[t.Name] = hidden
 		} else if hidden != "" && reopened[t.Name] {
-			return fmt.Errorf("%w: task %s, which comes before task %s, is being retried: retry once it has ended", model.ErrConflict, hidden, t.Name)
+			return model.Reason("earlier_task_active").Errorf("%w: task %s, which comes before task %s, is being retried: retry once it has ended", model.ErrConflict, hidden, t.Name)
 		}
 	}
 	return nil

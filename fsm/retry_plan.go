@@ -62,7 +62,7 @@ func (p *retryPlan) hasOptions() bool { return p.updates || len(p.from) > 0 || l
 func (v *View) PlanRetry(cmd *RetryRunWithOptions) (*model.RetryPlan, error) {
 	run := v.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
+		return nil, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	plan, err := v.planRetry(run, cmd)
 	if err != nil {
@@ -117,7 +117,7 @@ func (v *View) planRetrySteps(run *model.Run, cmd *RetryRunWithOptions) (*retryP
 func (p *retryPlan) checkChosenTasks() error {
 	for _, step := range p.steps {
 		if !step.runs() && slices.Contains(p.from, step.task.Name) {
-			return fmt.Errorf("%w: task %s of run %s would be skipped, because %s: name an earlier task with --from-task", model.ErrConflict, step.task.Name, p.run.ID, step.reason)
+			return model.Reason("task_would_skip").Errorf("%w: task %s of run %s would be skipped, because %s: name an earlier task with --from-task", model.ErrConflict, step.task.Name, p.run.ID, step.reason)
 		}
 	}
 	return nil
@@ -133,7 +133,7 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 	}
 	key := p.run.JobKey()
 	if p.updates && v.Job(key).Version != version {
-		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, version)
+		return model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, version)
 	}
 	if p.updates && version != p.old.Version {
 		p.now = v.Version(key, version)

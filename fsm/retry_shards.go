@@ -33,7 +33,7 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 		return nil, err
 	}
 	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
-		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
+		return nil, model.Reason("run_stopped").Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
 	if slices.Contains(run.Renewed, rt.Name) {
 		return nil, fmt.Errorf("%w: the tasks after approval %s that have succeeded would run again: retry run %s without --task", model.ErrConflict, rt.Name, run.ID)
@@ -73,7 +73,7 @@ func (v *View) failedShards(rt *model.RunTask, cmd *RetryShards) ([]int, error) 
 			return nil, fmt.Errorf("shard %d of task %s, which has %d: %w", i, rt.Name, rt.Shards, model.ErrNotFound)
 		}
 		if s := v.Shard(rt.RunID, rt.Name, i); s == nil || !failed(s) {
-			return nil, fmt.Errorf("%w: shard %d of task %s has not failed", model.ErrConflict, i, rt.Name)
+			return nil, model.Reason("shard_not_failed").Errorf("%w: shard %d of task %s has not failed", model.ErrConflict, i, rt.Name)
 		}
 	}
 	if len(cmd.Shards) == 0 {
@@ -84,7 +84,7 @@ func (v *View) failedShards(rt *model.RunTask, cmd *RetryShards) ([]int, error) 
 		}
 	}
 	if len(chosen) == 0 {
-		return nil, fmt.Errorf("%w: task %s is %s, and none of its shards has failed", model.ErrConflict, rt.Name, rt.State)
+		return nil, model.Reason("no_failed_shard").Errorf("%w: task %s is %s, and none of its shards has failed", model.ErrConflict, rt.Name, rt.State)
 	}
 	return chosen, nil
 }
@@ -115,7 +115,7 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	c.putTask(&rt)
 	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
 	refuse := func(_ *model.RunTask, t *model.Task) error {
-		return fmt.Errorf("%w: task %s, which comes after task %s, is still active: retry once it has ended", model.ErrConflict, t.Name, rt.Name)
+		return model.Reason("later_task_active").Errorf("%w: task %s, which comes after task %s, is still active: retry once it has ended", model.ErrConflict, t.Name, rt.Name)
 	}
 	if err := redoDependents(c, &r, rt.Name, refuse); err != nil {
 		return err

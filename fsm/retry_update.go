@@ -35,7 +35,7 @@ const (
 func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
+		return nil, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if run.Version == cmd.Version {
 		return nil, nil
@@ -49,7 +49,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)
 	spec, stand := now.Spec(), c.progressOf(run, old.Spec())
 	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand), c.whyNotSameOrigin(run, old.Spec(), spec, stand)); why != "" {
-		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
+		return nil, model.Reason("cannot_update").Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
 	}
 	if c.supports(model.FeatureTrustedUpdates) {
 		if err := checkCarriedOutputs(run, old.Spec(), now, stand); err != nil {
@@ -59,7 +59,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	r := *run
 	if why := whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
 		if spec.Workspace {
-			return nil, fmt.Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
+			return nil, model.Reason("cannot_update").Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
 				model.ErrConflict, run.ID, cmd.Version, why)
 		}
 		r.Workspace = nil
@@ -133,7 +133,7 @@ func (v *View) mayUpdate(run *model.Run, version uint64) error {
 	case job.Deleting:
 		return fmt.Errorf("job %s: %w", run.JobKey(), model.ErrDeleting)
 	case job.Version != version:
-		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, run.JobKey(), version)
+		return model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, run.JobKey(), version)
 	case len(run.WaitsFor) > 0:
 		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", model.ErrConflict, run.ID)
 	}
@@ -154,7 +154,7 @@ func checkCarriedOutputs(run *model.Run, old *model.JobSpec, now *model.JobVersi
 	user, gained := now.Spec().GainedUser(old)
 	for _, task := range slices.Concat(now.Reads.Lines, now.Reads.Lists) {
 		if gained && stand[task] >= begun {
-			return fmt.Errorf(`%w: run %s cannot go on with version %d: that version has a task that runs as %s, which version %d did not, `+
+			return model.Reason("cannot_update").Errorf(`%w: run %s cannot go on with version %d: that version has a task that runs as %s, which version %d did not, `+
 				`and it reads the output of task %s, which has already begun: cancel the run, then run "rota retry --latest %[2]s"`,
 				model.ErrConflict, run.ID, now.Version, cmp.Or(user, "the agent's user"), run.Version, task)
 		}

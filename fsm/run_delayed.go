@@ -67,7 +67,8 @@ func DelayCause(r *model.Run) *model.Cause {
 // delay makes a new run wait until the given time.
 func (v *View) delay(run *model.Run, until model.Time) error {
 	if run.Trigger != model.TriggerDelayed || until > run.CreatedAt.Add(model.MaxDelay) {
-		return fmt.Errorf("%w: a run can be delayed by at most %d days: use a schedule with at for a later time", model.ErrInvalid, model.MaxDelay/model.Day)
+		return model.Reason("start_too_late").Wrap(
+			fmt.Errorf("%w: a run can be delayed by at most %d days: use a schedule with at for a later time", model.ErrInvalid, model.MaxDelay/model.Day), int64(model.MaxDelay/model.Day))
 	}
 	if n := v.counted(tableRuns, delayedCount, rowkey.Text(run.Namespace)); n >= model.MaxDelayedRuns {
 		return fmt.Errorf("%w: namespace %s has %d delayed runs, which is the limit: wait until some are due, or cancel some", model.ErrConflict, run.Namespace, n)

@@ -73,7 +73,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	if cmd.Version != 0 && cmd.Version != job.Version {
-		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
+		return nil, model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
 	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd)); err != nil {
 		return nil, err
@@ -345,7 +345,7 @@ func makeWay(c *change, run *model.Run) error {
 		switch {
 		case other.ScheduledAt == 0 || other.Opened || gate == nil || gate.Maybe || gate.State == model.ShardRetracting:
 			if run.OverlapPolicy().Skips {
-				return fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
+				return model.Reason("run_overlaps").Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
 			}
 			first = false
 		case gate.State == model.ShardArmed:
@@ -357,7 +357,7 @@ func makeWay(c *change, run *model.Run) error {
 	c.chargeReads(len(active))
 	if !first {
 		if len(active) >= MaxQueuedRuns {
-			return fmt.Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, model.ErrOverlap)
+			return model.Reason("queue_full").Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, model.ErrOverlap)
 		}
 		run.Condition, armed, behind = active, nil, nil
 	}
@@ -531,7 +531,7 @@ func (c *change) anyBegun(run string) bool {
 func applyCancelRun(c *change, cmd *CancelRun) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
+		return nil, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if run.State.Ended() {
 		return nil, fmt.Errorf("run %s is %s: %w", cmd.ID, run.State, model.ErrEnded)

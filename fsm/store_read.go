@@ -17,7 +17,7 @@ func (v *View) Job(k model.JobKey) *model.Job { return get[model.Job](v, tableJo
 func (v *View) liveJob(k model.JobKey) (*model.Job, error) {
 	switch job := v.Job(k); {
 	case job == nil:
-		return nil, fmt.Errorf("job %s: %w", k, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", k, model.ErrNotFound)
 	case job.Deleting:
 		return nil, fmt.Errorf("job %s: %w", k, model.ErrDeleting)
 	default:

@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
@@ -51,7 +50,7 @@ func applyDecideApproval(c *change, cmd *DecideApproval) (any, error) {
 		return nil, nil
 	}
 	if !current || !s.Wait.Is(model.WaitApproval) || run.Cancelling || s.Wait.Until < cmd.At {
-		return nil, fmt.Errorf("%w: task %s of run %s does not wait for approval: %s", model.ErrConflict, old.Name, run.ID, c.whyNoApproval(run, old))
+		return nil, model.Reason("no_approval").Errorf("%w: task %s of run %s does not wait for approval: %s", model.ErrConflict, old.Name, run.ID, c.whyNoApproval(run, old))
 	}
 	rt := *old
 	rt.Approval = &model.Approval{Approved: cmd.Approve, By: c.actor.String(), At: cmd.At, Comment: c.clip(cmd.Comment, model.MaxErrorText)}

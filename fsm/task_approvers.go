@@ -74,9 +74,10 @@ func CheckDecider(v *View, run *model.Run, t *model.Task, who Decider, approve b
 	case len(t.Approvers) == 0 && who.OnlyIfNamed:
 		return refuse("names no approvers, so it requires an operator of namespace %s, or an admin", run.Namespace)
 	case (len(t.Approvers) > 0 || excludes) && who.Name == "":
-		return refuse("must know who decides, and this request names nobody whom the cluster can verify: use a token, or sign in")
+		return model.Reason("anonymous_approval").Wrap(refuse("must know who decides, and this request names nobody whom the cluster can verify: use a token, or sign in"))
 	case len(t.Approvers) > 0 && !t.NamesApprover(who.Person):
-		return refuse("can be decided only by %s, and %s is %s", model.Few(t.Approvers, auditNames), who.Name, describeGroups(who.Groups))
+		return model.Reason("not_approver").Wrap(
+			refuse("can be decided only by %s, and %s is %s", model.Few(t.Approvers, auditNames), who.Name, describeGroups(who.Groups)), model.Few(t.Approvers, auditNames))
 	case !excludes:
 		return nil
 	}
@@ -85,7 +86,7 @@ func CheckDecider(v *View, run *model.Run, t *model.Task, who Decider, approve b
 		return refuse("has been retried by more people than the run can remember: start a new run")
 	}
 	if slices.Contains(requesters, who.Name) || slices.Contains(requesters, who.Name+model.Unverified) {
-		return refuse("needs the approval of another person, because %s has started or retried this run, or a run that led to it", who.Name)
+		return model.Reason("own_approval").Wrap(refuse("needs the approval of another person, because %s has started or retried this run, or a run that led to it", who.Name))
 	}
 	return nil
 }

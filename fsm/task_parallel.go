@@ -42,7 +42,7 @@ func (v *View) runWithTask(id, task string) (*model.Run, *model.RunTask, error) 
 	run, rt := v.Run(id), v.Task(id, task)
 	switch {
 	case run == nil:
-		return nil, nil, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
+		return nil, nil, model.Reason("no_run").Errorf("run %s: %w", id, model.ErrNotFound)
 	case rt == nil:
 		return nil, nil, fmt.Errorf("task %q of run %s: %w", model.Clip(task, model.MaxNameLength), id, model.ErrNotFound)
 	}

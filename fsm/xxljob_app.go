@@ -70,10 +70,10 @@ func applyDeleteExecutorApp(c *change, cmd *DeleteExecutorApp) (any, error) {
 		}
 	}
 	if len(users) > 0 {
-		return nil, fmt.Errorf("%w: executor app %s is called by the jobs %s: change or delete them first", model.ErrConflict, cmd.App, few(users))
+		return nil, model.Reason("app_in_use").Errorf("%w: executor app %s is called by the jobs %s: change or delete them first", model.ErrConflict, cmd.App, few(users))
 	}
 	if run := c.runCalling(cmd.App); run != nil {
-		return nil, fmt.Errorf("%w: run %s calls executor app %s: wait for its end, or cancel it", model.ErrConflict, run.ID, cmd.App)
+		return nil, model.Reason("app_running").Errorf("%w: run %s calls executor app %s: wait for its end, or cancel it", model.ErrConflict, run.ID, cmd.App)
 	}
 	for _, e := range slices.Collect(c.ExecutorsOf(cmd.App)) {
 		c.remove(tableExecutors, e)

@@ -20,7 +20,7 @@ var loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}
 // CheckName checks that s is a valid name for a new job, task, pool, node or namespace. Apply must not call it.
 func CheckName(s string) error {
 	if err := input.CheckName(s, MaxNameLength); err != nil {
-		return fmt.Errorf("%w: name %q: %w", ErrInvalid, s, err)
+		return Reason("invalid_name").Errorf("%w: name %q: %w", ErrInvalid, s, err)
 	}
 	return nil
 }

@@ -77,7 +77,7 @@ func ParamVariable(name string) string {
 func (s *JobSpec) ResolveParams(given map[string]string) (map[string]string, error) {
 	return s.resolveParams(given, func(p *Param, value string) error {
 		if value == "" && p.Required && p.Pattern == "" && len(p.OneOf) == 0 {
-			return errors.New("it is required, but its value is empty")
+			return Reason("param_empty").Wrap(errors.New("it is required, but its value is empty"), p.Name)
 		}
 		return cmp.Or(p.Check(value), p.checkMaskable(value))
 	})
@@ -92,7 +92,7 @@ func (s *JobSpec) ResolveLoggedParams(given map[string]string) (map[string]strin
 func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, string) error) (map[string]string, error) {
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if s.Param(name) == nil {
-			return nil, fmt.Errorf("%w: job %s has no param %q", ErrInvalid, s.Key(), Clip(name, MaxNameLength))
+			return nil, Reason("unknown_param").Errorf("%w: job %s has no param %q", ErrInvalid, s.Key(), Clip(name, MaxNameLength))
 		}
 	}
 	if size, long := ParamBytes(given); long && size > MaxRunParamBytes {

@@ -62,7 +62,7 @@ func (s *JobSpec) UnmaskedSensitive(r *Run) string {
 func (s *JobSpec) CheckNoSensitive(given map[string]string) error {
 	for i := range s.Params {
 		if p := &s.Params[i]; p.Sensitive && given[p.Name] != "" {
-			return fmt.Errorf(`%w: param %q of job %s is sensitive, and a backfill cannot keep its value sealed: start each time with "rota run %s --time TIME", `+
+			return Reason("param_sensitive").Errorf(`%w: param %q of job %s is sensitive, and a backfill cannot keep its value sealed: start each time with "rota run %s --time TIME", `+
 				"or let the job read a secret", ErrInvalid, p.Name, s.Key(), s.Name)
 		}
 	}
@@ -80,7 +80,7 @@ func (p *Param) quote(value string) string {
 // checkMaskable refuses a value that could not be hidden in the output of a task.
 func (p *Param) checkMaskable(value string) error {
 	if p.Sensitive && value != "" && len(value) < mask.MinLength {
-		return fmt.Errorf("it is sensitive, and a value of fewer than %d bytes cannot be masked in output", mask.MinLength)
+		return Reason("param_too_short").Wrap(fmt.Errorf("it is sensitive, and a value of fewer than %d bytes cannot be masked in output", mask.MinLength), p.Name, mask.MinLength)
 	}
 	return nil
 }

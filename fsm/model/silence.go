@@ -108,7 +108,7 @@ func (s SilenceScope) Validate() error {
 	}
 	for _, label := range s.Labels {
 		if label == "" || label[0] == '=' {
-			return fmt.Errorf("%w: label %.64q: use KEY=VALUE, or KEY for any value", ErrInvalid, label)
+			return Reason("invalid_label").Errorf("%w: label %.64q: use KEY=VALUE, or KEY for any value", ErrInvalid, label)
 		}
 	}
 	return nil

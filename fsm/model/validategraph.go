@@ -217,7 +217,7 @@ func (p *Param) checkForm(s string) error {
 	switch p.Type {
 	case ParamNumber:
 		if _, err := strconv.ParseFloat(s, 64); err != nil || strings.ContainsAny(s, "xXpP_nN") {
-			return fmt.Errorf("%s: want a number such as 12 or 0.5", p.quote(s))
+			return Reason("param_number").Wrap(fmt.Errorf("%s: want a number such as 12 or 0.5", p.quote(s)), p.Name)
 		}
 	case ParamBool:
 		if s != "true" && s != "false" {
@@ -233,7 +233,7 @@ func (p *Param) checkChoice(s string) error {
 		return err
 	}
 	if len(p.OneOf) > 0 && !slices.Contains(p.OneOf, s) {
-		return fmt.Errorf("%q: want one of %s", s, strings.Join(p.OneOf, ", "))
+		return Reason("param_choice").Wrap(fmt.Errorf("%q: want one of %s", s, strings.Join(p.OneOf, ", ")), p.Name, strings.Join(p.OneOf, ", "))
 	}
 	return nil
 }
@@ -251,7 +251,7 @@ func (p *Param) Check(s string) error {
 		return fmt.Errorf("pattern %q: %w", p.Pattern, err)
 	}
 	if !re.MatchString(s) {
-		return fmt.Errorf("%s does not match the pattern %q", p.quote(s), p.Pattern)
+		return Reason("param_pattern").Wrap(fmt.Errorf("%s does not match the pattern %q", p.quote(s), p.Pattern), p.Name, p.Pattern)
 	}
 	return nil
 }

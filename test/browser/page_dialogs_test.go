@@ -37,6 +37,7 @@ func TestDialogs(t *testing.T) {
 		{"silence", admin, (*site).shortenSilence},
 		{"ledger", admin, (*site).makeUpFilteredTimes},
 		{"deleted", admin, (*site).listDeletedJobs},
+		{"chinese", admin, (*site).readErrorsInChinese},
 		{"viewer", s.token("vera", "--role", "viewer"), (*site).browseAsViewer},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -106,7 +107,7 @@ func (s *site) runFromTheList(tab *Tab) {
 	s.show(tab, "/ui/runs?state=failed")
 	tab.ClickText("button", "CSV")
 	name, content := tab.WaitDownload()
-	if name != "runs.csv" || !regexp.MustCompile(`id,namespace,job,.*\r\n\w{26},default,greet,1,failed,manual,ada,.*exit code 1.*\r\n$`).Match(content) {
+	if name != "runs.csv" || !regexp.MustCompile(`run,namespace,job,.*\r\n\w{26},default,greet,1,failed,manual,ada,.*ann.*exit code 1.*\r\n$`).Match(content) {
 		s.t.Errorf("%s does not have just the failed run: %s", name, content)
 	}
 }
@@ -169,6 +170,26 @@ func (s *site) listDeletedJobs(tab *Tab) {
 	keepPictures(tab, "deleted-jobs")
 	tab.Click("tbody a.name")
 	tab.WaitText("main .notice", "Restore a version")
+}
+
+func (s *site) readErrorsInChinese(tab *Tab) {
+	s.show(tab, "/ui/jobs/default/greet")
+	tab.Click("header button[value=zh]")
+	defer tab.Run(`document.querySelector("header button[value=en]").click()`) // the tabs share the choice
+	tab.WaitText(".heading", "立即运行")
+	refuse := func(button, message string, fields ...string) {
+		s.t.Helper()
+		openAction(tab, button, fields...)
+		expectRefusal(tab, message)
+		if text := tab.Text("dialog .notice.bad"); regexp.MustCompile(`[a-z]+ [a-z]+`).MatchString(text) {
+			s.t.Errorf("the error is partly English: %s", text)
+		}
+		tab.Press("Escape")
+	}
+	refuse("立即运行", "参数 who 的值不匹配模式 [a-z]+", "param who", "42")
+	refuse("静音", "静音时长须大于 0，且不超过 30 天", "for", "31天")
+	s.show(tab, "/ui/tokens")
+	refuse("创建令牌", "已有名为 ada 的令牌", "name", "ada")
 }
 
 func (s *site) browseAsViewer(tab *Tab) {

@@ -477,11 +477,13 @@ type Error struct {
 type ErrorBody struct {
 	// Code identifies the kind of error, for use by programs.
 	Code string `json:"code"`
-	// Reason distinguishes some errors that have the same code: unknown_field, unknown_route, missing_param, secured
-	// or archive_gap. Later versions add reasons.
+	// Reason distinguishes some errors that have the same code. Programs can rely on unknown_field, unknown_route,
+	// missing_param, secured and archive_gap. Other reasons let the web UI translate the message, and can change.
 	Reason string `json:"reason,omitempty"`
 	// Subject is the name of the unknown field or the missing parameter, or the time at which the gap ends.
 	Subject string `json:"subject,omitempty"`
+	// Values holds the names and numbers that a translation of the message can mention. Their order depends on the reason.
+	Values []string `json:"values,omitempty"`
 	// Message describes the error for people. Its wording can change between versions.
 	Message string `json:"message"`
 	// Diagnostics lists the problems in a job file that was rejected.

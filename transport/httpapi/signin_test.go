@@ -93,6 +93,16 @@ func TestLoginWithToken(t *testing.T) {
 	wantError(t, w.browse(cookieOf(rec), "GET", "/v1/tokens", nil), 403, api.CodeForbidden)
 }
 
+func TestLoginIsRefusedInChinese(t *testing.T) {
+	w := withSessions(t, testCluster, SignIn{})
+	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "operator"})
+	for token, says := range map[string]string{"wrong": "此集群无法识别该令牌", tokenText("operator"): "令牌 operator 已于 2026-03-01 被吊销"} {
+		if page := w.postLogin(token, "", "Accept-Language", "zh-CN").Body.String(); !strings.Contains(page, says) {
+			t.Errorf("the page does not say %q: %s", says, page)
+		}
+	}
+}
+
 func TestLoginIsRefused(t *testing.T) {
 	w := withSessions(t, testCluster, SignIn{})
 	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "operator"})

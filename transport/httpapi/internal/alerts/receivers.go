@@ -2,7 +2,6 @@ package alerts
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -39,7 +38,7 @@ func (a *API) receiverOf(r *http.Request) (*model.ReceiverSpec, error) {
 	}
 	found := a.View(r).Receiver(key)
 	if found == nil {
-		return nil, fmt.Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
+		return nil, model.Reason("no_receiver").Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
 	}
 	return &found.Spec, auth.CallerOf(r).MayUse(&found.Spec)
 }

@@ -51,7 +51,7 @@ func (a *API) CreateSilence(w http.ResponseWriter, r *http.Request) error {
 	}
 	if scope.Node == "" && scope.Namespace != model.AllNamespaces {
 		if err := model.CheckName(scope.Namespace); err != nil {
-			return respond.BadRequest("namespace: %s", err)
+			return model.Reason("invalid_namespace").Wrap(respond.BadRequest("namespace: %s", err))
 		}
 	}
 	id := strings.ToLower(rand.Text()[:silenceIDLength])

@@ -82,7 +82,7 @@ func (a *API) commitRollback(r *http.Request, command *model.PutJobs, h *lookup.
 		return results, index, nil
 	}
 	if _, index, err = a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: h.Job.Key(), Paused: true}); err != nil {
-		err = fmt.Errorf(`job %s was restored, but may not have been paused again: use "rota pause": %w`, h.Job.Key(), err)
+		err = model.Reason("restored_unpaused").Errorf(`job %s was restored, but may not have been paused again: use "rota pause": %w`, h.Job.Key(), err)
 	}
 	return results, index, err
 }

@@ -285,9 +285,11 @@ func (e *LapsedError) Unwrap() error { return e.error }
 func checkLive(t *model.Token, now model.Time) error {
 	switch {
 	case t.RevokedAt != 0:
-		return respond.Unauthorized(`this token was revoked (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.RevokedAt))
+		return model.Reason("token_revoked").Wrap(
+			respond.Unauthorized(`this token was revoked (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.RevokedAt)), t.Name, day(t.RevokedAt))
 	case !t.Live(now):
-		return respond.Unauthorized(`this token has expired (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.ExpiresAt))
+		return model.Reason("token_expired").Wrap(
+			respond.Unauthorized(`this token has expired (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.ExpiresAt)), t.Name, day(t.ExpiresAt))
 	}
 	return nil
 }
@@ -296,8 +298,8 @@ func day(t model.Time) string { return t.Time().UTC().Format(time.DateOnly) }
 
 func noCredential(credential string) error {
 	if credential != "" {
-		return respond.Unauthorized("this cluster does not know the credential: check that the whole token was copied, that it belongs to this cluster, " +
-			`and that it was not revoked long ago; an admin can create another with "rota token create"`)
+		return model.Reason("unknown_token").Wrap(respond.Unauthorized("this cluster does not know the credential: check that the whole token was copied, that it belongs to this cluster, " +
+			`and that it was not revoked long ago; an admin can create another with "rota token create"`))
 	}
 	return respond.Unauthorized(`this cluster requires a credential: set ROTA_TOKEN to a token from "rota token create", send it as "Authorization: Bearer TOKEN", ` +
 		"give it as the password of HTTP Basic with any name, or sign in at /login or with \"rota login\"")
@@ -318,15 +320,15 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	case c.role == Runners:
 		return respond.Forbidden("%s is a runner: it can start %s, and read and cancel its own runs, but cannot use %s", c.Subject(), respond.Few(c.token.JobNames()), what)
 	case c.role == Operators && need == Appliers && c.Kind == model.ActorOIDC:
-		return respond.Forbidden("%s is an operator who cannot apply or delete jobs: %s requires a group with the setting \"as\", or an admin", c.Subject(), what)
+		return model.Reason("cannot_apply").Wrap(respond.Forbidden("%s is an operator who cannot apply or delete jobs: %s requires a group with the setting \"as\", or an admin", c.Subject(), what))
 	case c.role == Operators && need == Appliers:
-		return respond.Forbidden("%s is an operator that cannot apply or delete jobs: %s requires a token that was created with --as USER, or an admin", c.Subject(), what)
+		return model.Reason("cannot_apply").Wrap(respond.Forbidden("%s is an operator that cannot apply or delete jobs: %s requires a token that was created with --as USER, or an admin", c.Subject(), what))
 	}
 	wanted := "an admin"
 	if need == Operators || need == Appliers {
 		wanted = "an operator or an admin"
 	}
-	return respond.Forbidden("%s is %s: %s requires %s", c.Subject(), roleWithArticle(c.token.Role), what, wanted)
+	return model.Reason("role_too_low").Wrap(respond.Forbidden("%s is %s: %s requires %s", c.Subject(), roleWithArticle(c.token.Role), what, wanted))
 }
 
 func roleWithArticle(role string) string {
@@ -344,7 +346,7 @@ func (c *Caller) MayChange(namespace string) error {
 	if namespace == "" || namespace == decode.EveryNamespace {
 		namespace = "all namespaces: choose one with --namespace"
 	}
-	return respond.Forbidden("%s is limited to the namespaces %s, and cannot make changes in %s", c.Subject(), respond.Few(c.token.Namespaces), namespace)
+	return model.Reason("other_namespace").Wrap(respond.Forbidden("%s is limited to the namespaces %s, and cannot make changes in %s", c.Subject(), respond.Few(c.token.Namespaces), namespace), namespace)
 }
 
 // PassedOn returns a request as another node is to get it: with its caller's credential only

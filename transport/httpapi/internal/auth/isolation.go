@@ -49,8 +49,8 @@ func (c *Caller) MayRead(r *http.Request) error {
 	if namespace == "" || namespace == model.AllNamespaces || scope.Has(namespace) {
 		return nil
 	}
-	return respond.Forbidden("%s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
-		c.Subject(), respond.Few(scope), namespace)
+	return model.Reason("other_namespace").Wrap(respond.Forbidden("%s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
+		c.Subject(), respond.Few(scope), namespace), namespace)
 }
 
 // OfSecret serves a request only if its caller may change the secret that the path names.
@@ -70,8 +70,8 @@ func (c *Caller) mayChangeSecret(v *fsm.View, secret model.JobKey) error {
 		return nil
 	}
 	if !c.token.Isolated || c.role < Appliers {
-		return respond.Forbidden("%s cannot change secrets: that requires an admin, or an isolated operator with a user to run jobs as "+
-			"(--isolated and --as USER, or the same settings of a group)", c.Subject())
+		return model.Reason("cannot_change_secrets").Wrap(respond.Forbidden("%s cannot change secrets: that requires an admin, or an isolated operator with a user to run jobs as "+
+			"(--isolated and --as USER, or the same settings of a group)", c.Subject()))
 	}
 	if err := c.MayChange(secret.Namespace); err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"net/netip"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -78,12 +79,12 @@ func (a *Guard) CheckSite(r *http.Request) error {
 	}
 	origin := r.Header.Get("Origin")
 	if a.sites.protection.Check(r) != nil {
-		return respond.Forbidden("a page of another site (%.100q) requested this change: "+
-			"if the site is yours, add it to origins in the configuration of the agents", origin)
+		return model.Reason("other_site").Wrap(respond.Forbidden("a page of another site (%.100q) requested this change: "+
+			"if the site is yours, add it to origins in the configuration of the agents", origin), origin)
 	}
 	if origin != "" && !a.Access.Required() && !a.sites.has(r.Host) {
-		return respond.Forbidden("a page requested this change through the host name %.100q, which is not trusted: "+
-			"add it to origins in the configuration of the agents, or use the node's address", hostOf(r.Host))
+		return model.Reason("untrusted_host").Wrap(respond.Forbidden("a page requested this change through the host name %.100q, which is not trusted: "+
+			"add it to origins in the configuration of the agents, or use the node's address", hostOf(r.Host)), hostOf(r.Host))
 	}
 	return nil
 }

@@ -148,7 +148,7 @@ func AsOwner(r *http.Request, v *fsm.View, run *model.Run) error {
 		return nil
 	}
 	if c := CallerOf(r); c.IsRunner() {
-		return respond.Forbidden("%s is a runner, and may cancel only its own runs, but run %s was started by %s", c.Subject(), run.ID, run.StarterName())
+		return model.Reason("not_own_run").Wrap(respond.Forbidden("%s is a runner, and may cancel only its own runs, but run %s was started by %s", c.Subject(), run.ID, run.StarterName()))
 	}
 	return AsOperator(r, v, run)
 }

@@ -65,7 +65,8 @@ func (c *Caller) MayRunCommandAs(namespace, user string) error {
 	if err := c.MayChange(namespace); err != nil || c.role >= Admins || slices.Contains(c.token.Users, user) {
 		return err
 	}
-	return respond.Forbidden("%s may run commands only as %s, not as %.64q: choose one of them with --user", c.Subject(), respond.Few(c.token.Users), user)
+	return model.Reason("other_user").Wrap(
+		respond.Forbidden("%s may run commands only as %s, not as %.64q: choose one of them with --user", c.Subject(), respond.Few(c.token.Users), user), respond.Few(c.token.Users))
 }
 
 // MayDeclare is MayApplyJob for what a request has beside its jobs, and for the receivers in v that it would replace.

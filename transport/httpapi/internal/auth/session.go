@@ -34,8 +34,8 @@ type Session struct {
 }
 
 // ErrNoSessions is the error for a sign-in to a cluster that cannot issue sessions.
-var ErrNoSessions = respond.NewError(http.StatusConflict, api.CodeConflict,
-	"signing in requires a secured cluster in which every node is upgraded: see \"rota secure\" and \"rota nodes\"")
+var ErrNoSessions = model.Reason("no_sessions").Wrap(respond.NewError(http.StatusConflict, api.CodeConflict,
+	"signing in requires a secured cluster in which every node is upgraded: see \"rota secure\" and \"rota nodes\""))
 
 // OffersSessions reports whether browsers are sent to the login page.
 func (a *Guard) OffersSessions() bool { return a.SessionKeys != nil && a.Access.Required() }
@@ -75,9 +75,10 @@ func (a *Guard) SignInWithToken(r *http.Request, credential string) (*Session, s
 	case token == nil:
 		return nil, "", noCredential("unknown")
 	case token.Role == model.RoleWorker:
-		return nil, "", respond.Forbidden("token %s is a join token for workers: sign in with the token of a runner, a viewer, an operator or an admin", token.Name)
+		return nil, "", model.Reason("join_token").Wrap(
+			respond.Forbidden("token %s is a join token for workers: sign in with the token of a runner, a viewer, an operator or an admin", token.Name), token.Name)
 	case token.Role == model.RoleCaller:
-		return nil, "", respond.Forbidden("token %s can only call one job: sign in with the token of a runner, a viewer, an operator or an admin", token.Name)
+		return nil, "", model.Reason("call_token").Wrap(respond.Forbidden("token %s can only call one job: sign in with the token of a runner, a viewer, an operator or an admin", token.Name), token.Name)
 	}
 	s := a.newSession()
 	s.TokenID = token.ID
@@ -113,7 +114,7 @@ func (a *Guard) Credential(s *Session) (string, error) {
 	}
 	text := api.SessionText{Pin: a.Store.Read().Settings().Pin, Sealed: sealed}.String()
 	if len(text) > maxSessionText {
-		return "", respond.Forbidden("your groups grant more namespaces, users and jobs than fit in a session: ask an admin to grant \"*\" or fewer namespaces")
+		return "", model.Reason("session_too_large").Wrap(respond.Forbidden("your groups grant more namespaces, users and jobs than fit in a session: ask an admin to grant \"*\" or fewer namespaces"))
 	}
 	return text, nil
 }

@@ -90,7 +90,7 @@ func RangeOf(q url.Values, now model.Time, dir input.Direction) (r model.Range, 
 		return r, err
 	}
 	if r.To, err = TimeOf(q, "to", now, dir); err == nil && r.From >= r.End() {
-		err = respond.BadRequest("from %s is not before to %s", r.From.Seconds(), r.To.Seconds())
+		err = model.Reason("empty_period").Wrap(respond.BadRequest("from %s is not before to %s", r.From.Seconds(), r.To.Seconds()))
 	}
 	return r, err
 }

@@ -36,7 +36,7 @@ func NamespaceOf(q url.Values) (string, error) {
 		return model.DefaultNamespace, nil
 	}
 	if err := model.CheckName(ns); err != nil {
-		return "", respond.BadRequest("namespace: %s", err)
+		return "", model.Reason("invalid_namespace").Wrap(respond.BadRequest("namespace: %s", err))
 	}
 	return ns, nil
 }
@@ -173,7 +173,7 @@ const DryRun = "dry_run"
 func CheckOneLine(texts ...string) error {
 	for _, text := range texts {
 		if strings.ContainsFunc(text, unicode.IsControl) {
-			return fmt.Errorf("%w: %.64q contains a line break or a control character: write it as one line of text", model.ErrInvalid, text)
+			return model.Reason("not_one_line").Errorf("%w: %.64q contains a line break or a control character: write it as one line of text", model.ErrInvalid, text)
 		}
 	}
 	return nil
@@ -195,4 +195,12 @@ func BodyBy(r *http.Request, v any, by *string) error {
 	}
 	*by = cmp.Or(*by, DefaultBy)
 	return CheckBy(*by)
+}
+
+// AcceptedLanguage returns Chinese if that is the first language of the header Accept-Language, and otherwise English.
+func AcceptedLanguage(r *http.Request) string {
+	if strings.HasPrefix(r.Header.Get("Accept-Language"), model.LanguageChinese) {
+		return model.LanguageChinese
+	}
+	return model.LanguageEnglish
 }

@@ -51,7 +51,7 @@ func periodsOf(q url.Values, now model.Time, defaultZone *time.Location) (report
 	switch {
 	case err != nil:
 	case times.From > now:
-		err = respond.BadRequest("from %s is in the future: cluster time is %s", times.From.Seconds(), now.Seconds())
+		err = model.Reason("future_period").Wrap(respond.BadRequest("from %s is in the future: cluster time is %s", times.From.Seconds(), now.Seconds()))
 	case q.Get("tz") != "":
 		periods.Zone, err = decode.AskerZone(q.Get("tz"))
 	}

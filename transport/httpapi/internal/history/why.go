@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -39,7 +38,7 @@ func WhyRun(r *http.Request, s *report.State) (any, error) {
 	s.Language = r.URL.Query().Get("lang")
 	s = s.WithRun(run.ID)
 	if s.Run(run.ID) == nil { // its file has just been found to be damaged
-		return nil, fmt.Errorf("run %s: %w", run.ID, model.ErrNotFound)
+		return nil, model.Reason("no_run").Errorf("run %s: %w", run.ID, model.ErrNotFound)
 	}
 	return s.WhyRun(s.Run(run.ID), zone), nil
 }

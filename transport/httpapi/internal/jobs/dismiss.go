@@ -1,7 +1,6 @@
 package jobs
 
 import (
-	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -22,7 +21,7 @@ func (a *API) Dismiss(w http.ResponseWriter, r *http.Request, key model.JobKey) 
 	}
 	v := a.View(r)
 	if v.Job(key) == nil {
-		return fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		return model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	}
 	result := api.Dismissed{Groups: []api.TroubledGroup{}, DryRun: body.DryRun}
 	for _, t := range v.Stats(key).Troubles() {

@@ -27,7 +27,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		lookup.WatchRuns(v.Watch, key)
 		lookup.Watch(v.Watch.Cursors(key))
 		if job == nil {
-			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+			return pipeline.Reply{}, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 		}
 		row := lookup.JobOf(a.Lookup.State(v.Watch), job)
 		for f := range v.Watch.Followers(key) {

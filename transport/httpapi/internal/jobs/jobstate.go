@@ -85,7 +85,7 @@ func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64, r
 	v := a.Store.Read()
 	job := v.Job(key)
 	if job == nil {
-		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
+		return model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
 	}
 	row := lookup.JobOf(a.Lookup.State(v), job)
 	row.ReleasedCalls = released

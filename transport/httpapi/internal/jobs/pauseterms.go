@@ -21,7 +21,8 @@ func (a *API) pauseTermsOf(r *http.Request) (until model.Time, reason string, er
 			return 0, "", respond.BadRequest("for: %s", err)
 		}
 		if length < time.Second || model.Duration(length) > model.MaxDuration {
-			return 0, "", respond.BadRequest("for: use a duration from 1s to %dd, or omit it for a pause without a time limit", model.MaxDuration/model.Day)
+			return 0, "", model.Reason("pause_duration").Wrap(
+				respond.BadRequest("for: use a duration from 1s to %dd, or omit it for a pause without a time limit", model.MaxDuration/model.Day), int64(model.MaxDuration/model.Day))
 		}
 		until = a.Clock().Add(model.Duration(length))
 	}

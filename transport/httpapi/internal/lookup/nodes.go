@@ -2,7 +2,6 @@ package lookup
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -14,7 +13,7 @@ import (
 func FindNode(v *fsm.View, name string) (*model.Node, error) {
 	node := cmp.Or(v.NodeByName(name), v.Node(name))
 	if node == nil {
-		return nil, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+		return nil, model.Reason("no_node").Errorf("node %.128s: %w", name, respond.ErrNoNode)
 	}
 	return node, nil
 }

@@ -2,7 +2,6 @@ package lookup
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -57,7 +56,7 @@ func FindRun(v *fsm.View, text string) (string, error) {
 		found = run.ID
 	}
 	if found == "" {
-		return "", fmt.Errorf("run %.40q: %w", text, model.ErrNotFound)
+		return "", model.Reason("no_run").Errorf("run %.40q: %w", text, model.ErrNotFound)
 	}
 	return found, nil
 }

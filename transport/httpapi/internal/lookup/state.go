@@ -67,7 +67,7 @@ func (a *Reader) PastOf(r *http.Request, s *report.State) (jobs model.Selector, 
 		return jobs, past, err
 	}
 	if past, err = decode.RangeOf(r.URL.Query(), s.Now, input.Past); err == nil && past.From > s.Now {
-		err = respond.BadRequest("from %s is in the future: cluster time is %s", past.From.Seconds(), s.Now.Seconds())
+		err = model.Reason("future_period").Wrap(respond.BadRequest("from %s is in the future: cluster time is %s", past.From.Seconds(), s.Now.Seconds()))
 	}
 	past.To = min(past.End(), s.Now)
 	return jobs, past, cmp.Or(err, a.CheckNamed(s.View, jobs))

@@ -2,7 +2,6 @@ package lookup
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -27,10 +26,10 @@ func JobHistoryOf(v *fsm.View, key model.JobKey) (*JobHistory, error) {
 	}
 	switch {
 	case h.Job == nil:
-		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	case len(h.Versions) == 0:
-		return nil, respond.NotKept("job %s was deleted%s at %s, and its versions are no longer kept; apply its file",
-			key, model.By(h.Job.DeletedBy), h.Job.DeletedAt.Seconds())
+		return nil, model.Reason("versions_removed").Wrap(respond.NotKept("job %s was deleted%s at %s, and its versions are no longer kept; apply its file",
+			key, model.By(h.Job.DeletedBy), h.Job.DeletedAt.Seconds()), key)
 	}
 	return h, nil
 }
@@ -42,8 +41,8 @@ func (h *JobHistory) Version(n uint64) (*model.JobVersion, error) {
 			return v, nil
 		}
 	}
-	return nil, respond.NotKept("job %s has no version %d; \"rota history\" lists those that are kept, from %d to %d",
-		h.Job.Key(), n, h.Versions[0].Version, h.Job.Version)
+	return nil, model.Reason("no_version").Wrap(respond.NotKept("job %s has no version %d; \"rota history\" lists those that are kept, from %d to %d",
+		h.Job.Key(), n, h.Versions[0].Version, h.Job.Version), h.Job.Key(), n)
 }
 
 // VersionOrBefore returns the one of that number; for 0, the one before another.

@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"slices"
 	"time"
@@ -64,7 +63,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if node.Status == model.NodeLeft && !node.Removed() && a.Cluster.Gossip()[node.ID] != model.GossipAlive { // Apply refuses a removed worker
-		return fmt.Errorf("%w: node %s has left the cluster and is unreachable, so its status cannot be changed: "+
+		return model.Reason("node_left").Errorf("%w: node %s has left the cluster and is unreachable, so its status cannot be changed: "+
 			"start the agent on its machine, and it rejoins automatically", model.ErrConflict, node.Name)
 	}
 	op, command := a.statusCommand(node.ID, &body)
@@ -97,7 +96,7 @@ func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *model.Nod
 	v := a.Store.Read()
 	now := v.Node(node.ID)
 	if now == nil {
-		return fmt.Errorf("node %s: %w", node.Name, respond.ErrNoNode)
+		return model.Reason("no_node").Errorf("node %s: %w", node.Name, respond.ErrNoNode)
 	}
 	c := a.Lookup.NodeStates(r.Context())
 	return respond.JSONAt(w, http.StatusOK, max(index, v.Index()), c.NodeOf(v, now))
@@ -132,7 +131,7 @@ func checkNodeStatus(body *api.NodeStatus) error {
 	}
 	switch {
 	case body.Deadline < 0 || body.Deadline > maxDrain:
-		return respond.BadRequest("deadline %s is out of range: use a duration from 0 to %s", body.Deadline, maxDrain)
+		return model.Reason("drain_deadline").Wrap(respond.BadRequest("deadline %s is out of range: use a duration from 0 to %s", body.Deadline, maxDrain), maxDrain)
 	case body.Force && body.Deadline != 0:
 		return respond.BadRequest("force and deadline cannot be combined: force stops running work immediately")
 	case body.Status == model.NodeReady && (body.Force || body.Deadline != 0):

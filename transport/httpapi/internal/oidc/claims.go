@@ -99,23 +99,24 @@ func (c *Config) personOf(got claims) (*model.Token, error) {
 	unverified := stated && verified != true && verified != "true"
 	switch {
 	case name == "":
-		return nil, denied("the provider did not send the claim %q: an admin must add its scope to scopes, or change username_claim", claim)
+		return nil, model.Reason("no_name_claim").Wrap(denied("the provider did not send the claim %q: an admin must add its scope to scopes, or change username_claim", claim), claim)
 	case len(model.PersonPrefix+name) > model.MaxStatusBy || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }):
-		return nil, denied("the claim %q is longer than %d bytes or has unprintable characters: an admin must change it, or change username_claim",
-			claim, model.MaxStatusBy-len(model.PersonPrefix))
+		return nil, model.Reason("invalid_name_claim").Wrap(denied("the claim %q is longer than %d bytes or has unprintable characters: an admin must change it, or change username_claim",
+			claim, model.MaxStatusBy-len(model.PersonPrefix)), claim)
 	case unverified && c.groupsClaim() == "email":
-		return nil, denied("the provider has not verified the address of %s, which determines the role: verify it there, or ask an admin to change groups_claim", name)
+		return nil, model.Reason("unverified_address").Wrap(
+			denied("the provider has not verified the address of %s, which determines the role: verify it there, or ask an admin to change groups_claim", name), name)
 	case unverified && claim == "email":
-		return nil, denied("the provider has not verified the address %s: verify it there. If the provider sends email_verified = false for everyone, "+
-			`as Authentik does, an admin must set username_claim to a claim that users cannot edit there, such as "preferred_username"`, name)
+		return nil, model.Reason("unverified_address").Wrap(denied("the provider has not verified the address %s: verify it there. If the provider sends email_verified = false for everyone, "+
+			`as Authentik does, an admin must set username_claim to a claim that users cannot edit there, such as "preferred_username"`, name), name)
 	}
 	person := rightsOf(c.Groups, groups)
 	if person == nil && len(groups) == 0 {
-		return nil, denied("%s", got.explainNoGroups(c.groupsClaim(), name))
+		return nil, model.Reason("no_groups").Wrap(denied("%s", got.explainNoGroups(c.groupsClaim(), name)), name)
 	}
 	if person == nil {
-		return nil, denied("%s is in no group that has a role in this cluster: ask an admin for access. The agent's log lists the groups that the provider sent; "+
-			"if one is missing, the admin should check scopes and groups_claim in the agent's configuration", name)
+		return nil, model.Reason("no_role").Wrap(denied("%s is in no group that has a role in this cluster: ask an admin for access. The agent's log lists the groups that the provider sent; "+
+			"if one is missing, the admin should check scopes and groups_claim in the agent's configuration", name), name)
 	}
 	person.ID, person.Name = model.PersonPrefix+name, model.PersonPrefix+name
 	return person, nil

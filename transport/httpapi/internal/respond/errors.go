@@ -151,6 +151,22 @@ func bodyOf(err error, code, message string) api.ErrorBody {
 	return body
 }
 
+// withReason adds the outermost [model.Reason] in an error to a body that has no reason yet.
+func withReason(body api.ErrorBody, err error) api.ErrorBody {
+	if reasoned, ok := errors.AsType[*model.ReasonError](err); ok && body.Reason == "" {
+		body.Reason, body.Values = string(reasoned.Reason), reasoned.Values
+	}
+	return body
+}
+
+// WithReasonOf gives an error the reason of the error that it replaces, if that has one.
+func WithReasonOf(cause, err error) error {
+	if own, ok := errors.AsType[*Error](err); ok {
+		return &Error{own.Status, withReason(own.Body, cause)}
+	}
+	return err
+}
+
 // Refused is a job file that was not accepted.
 // It returns nil if none of the diagnostics is an error.
 func Refused(diagnostics []api.Diagnostic) error {
@@ -178,7 +194,7 @@ func Refused(diagnostics []api.Diagnostic) error {
 // have, whose text is for the log alone.
 func AnswerOf(err error) (status int, body api.ErrorBody, known bool) {
 	if own, ok := errors.AsType[*Error](err); ok {
-		return own.Status, own.Body, true
+		return own.Status, withReason(own.Body, err), true
 	}
 	if size, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		return http.StatusRequestEntityTooLarge, api.ErrorBody{
@@ -196,7 +212,11 @@ func AnswerOf(err error) (status int, body api.ErrorBody, known bool) {
 		case !r.alone:
 			message = err.Error() + "; " + r.advice
 		}
-		return r.status, bodyOf(err, r.code, message), true
+		body := bodyOf(err, r.code, message)
+		if !r.alone {
+			body = withReason(body, err)
+		}
+		return r.status, body, true
 	}
 	return http.StatusInternalServerError, api.ErrorBody{
 		Code: api.CodeInternal, Message: "something went wrong inside this node; its log says what",

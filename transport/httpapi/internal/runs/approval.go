@@ -18,7 +18,7 @@ func (a *API) Decide(approve bool) respond.Handler {
 		var body api.Decision
 		return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 			if len(body.Comment) > model.MaxErrorText || strings.ContainsFunc(body.Comment, unicode.IsControl) {
-				return 0, nil, respond.BadRequest("comment: use one line of at most %d bytes, without control characters", model.MaxErrorText)
+				return 0, nil, model.Reason("invalid_comment").Wrap(respond.BadRequest("comment: use one line of at most %d bytes, without control characters", model.MaxErrorText), model.MaxErrorText)
 			}
 			if body.Attempt < 0 {
 				return 0, nil, respond.BadRequest("attempt is negative; attempts count from 1")

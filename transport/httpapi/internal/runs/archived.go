@@ -32,8 +32,9 @@ func (a *API) ChangeAs(right auth.RunRight, h respond.Handler) respond.Handler {
 		case run.Command != "":
 			return fmt.Errorf("%w: run %s is an ad hoc command that has ended, so it cannot be retried or changed; start the command again instead", model.ErrConflict, run.ID)
 		case s.Job(run.JobKey()) == nil:
-			return fmt.Errorf("%w: run %s is archived, and its job %s has been deleted", model.ErrConflict, run.ID, run.JobKey())
+			return model.Reason("run_of_deleted_job").Errorf("%w: run %s is archived, and its job %s has been deleted", model.ErrConflict, run.ID, run.JobKey())
 		}
-		return fmt.Errorf(`%w: run %s has ended and is archived, so it cannot be retried or changed; to do its work again, run "%s"`, model.ErrConflict, run.ID, s.RepeatCommand(run))
+		return model.Reason("run_archived").Errorf(
+			`%w: run %s has ended and is archived, so it cannot be retried or changed; to do its work again, run "%s"`, model.ErrConflict, run.ID, s.RepeatCommand(run))
 	})
 }

@@ -133,7 +133,7 @@ func (a *API) acknowledgeTest(w http.ResponseWriter, key model.JobKey) error {
 	v := a.Store.Read()
 	job := v.Job(key)
 	if job == nil || job.Deleting {
-		return fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		return model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	}
 	if err := v.Version(key, job.Version).Spec().CheckCallable(); err != nil {
 		return err

@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -62,7 +61,7 @@ func (a *API) serveRetry(w http.ResponseWriter, r *http.Request, body any, chang
 func answerChanged(w http.ResponseWriter, v *fsm.View, id string, index uint64) error {
 	run := v.Run(id)
 	if run == nil {
-		return fmt.Errorf("run %s: %w", id, model.ErrNotFound)
+		return model.Reason("no_run").Errorf("run %s: %w", id, model.ErrNotFound)
 	}
 	return startedRun{Run: run, index: index}.answer(w, v, http.StatusOK)
 }

@@ -78,7 +78,7 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, e
 	// A command that waits for a node would run when nobody expects it any more.
 	nodes := a.Lookup.RunNodes(nil, usable)
 	if !slices.ContainsFunc(nodes.Items, func(n api.RunNode) bool { return n.Status == model.NodeReady }) {
-		return nil, nil, fmt.Errorf(`%w: no selected node is ready to run a command of namespace %s: see "rota nodes"`, model.ErrConflict, namespace)
+		return nil, nil, model.Reason("no_ready_node").Errorf(`%w: no selected node is ready to run a command of namespace %s: see "rota nodes"`, model.ErrConflict, namespace)
 	}
 	if selection != nil { // the job is then harmless to other nodes, however it is started
 		spec.Constraints = selection.Constraints()

@@ -2,7 +2,6 @@ package runs
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -67,7 +66,7 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 		page := state.RunPage(chosen, memory, p.Size)
 		isFirstAndEmpty := len(page.Items) == 0 && page.Next == nil && p.After == nil
 		if isFirstAndEmpty && chosen.Node != "" && v.Now.NodeByName(chosen.Node) == nil {
-			return pipeline.Reply{}, fmt.Errorf("node %.64s: %w", chosen.Node, model.ErrNotFound)
+			return pipeline.Reply{}, model.Reason("no_node").Errorf("node %.64s: %w", chosen.Node, model.ErrNotFound)
 		}
 		var newest uint64
 		for _, run := range memory {

@@ -3,7 +3,6 @@ package runs
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"slices"
 
@@ -42,7 +41,7 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 		}
 		run := v.Watch.Run(id)
 		if run == nil {
-			return pipeline.Reply{}, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
+			return pipeline.Reply{}, model.Reason("no_run").Errorf("run %s: %w", id, model.ErrNotFound)
 		}
 		if part.UntilEnd && !run.State.Ended() {
 			row := headOf(v.Now, run)

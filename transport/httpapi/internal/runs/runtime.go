@@ -21,7 +21,7 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 	spec := new(*version.Spec())
 	spec.Timezone = v.ZoneOfJob(version)
 	if cmd.Time, err = expr.TimeInJob(spec, req.runTime, cmd.At, input.Past); err != nil {
-		return respond.BadRequest("time: %s", err)
+		return model.Reason("invalid_time").Wrap(respond.BadRequest("time: %s", err))
 	}
 	cmd.Time = cmd.Time.WholeSeconds()
 	if day, err := time.Parse(time.DateOnly, strings.TrimSpace(req.runTime)); err == nil {
@@ -31,8 +31,8 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 		return respond.BadRequest("at: %s", err)
 	}
 	if cmd.NotBefore != 0 && cmd.NotBefore <= cmd.At {
-		return respond.BadRequest(`at: %s is not in the future; cluster time is %s. To run the job now for a past time, use "rota run --time"`,
-			cmd.NotBefore.Seconds(), cmd.At.Seconds())
+		return model.Reason("start_in_past").Wrap(respond.BadRequest(`at: %s is not in the future; cluster time is %s. To run the job now for a past time, use "rota run --time"`,
+			cmd.NotBefore.Seconds(), cmd.At.Seconds()))
 	}
 	return nil
 }

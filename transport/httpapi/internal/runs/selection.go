@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -32,7 +31,7 @@ func (req *runRequest) selectNodes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 		job, task, _ := strings.Cut(step, "/")
 		for _, node := range cmd.Selection.Unsuited[step] {
 			if repeated.Selection.Requires(job, task, node) {
-				return fmt.Errorf(`%w: node %s was selected for run %s, but cannot run task %s now: correct that, or choose the nodes again with "rota run %s --node NAME"`,
+				return model.Reason("selected_node_unfit").Errorf(`%w: node %s was selected for run %s, but cannot run task %s now: correct that, or choose the nodes again with "rota run %s --node NAME"`,
 					model.ErrConflict, node, repeated.ID, task, cmd.Job)
 			}
 		}
@@ -62,7 +61,7 @@ func (a *API) GetJobNodes(r *http.Request, s *report.State) (any, error) {
 		return nil, err
 	}
 	if s.Job(key) == nil {
-		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	}
 	checked, nodes, err := placement.Select(s.View, s.LatestVersion(key).Spec(), selection)
 	return a.Lookup.RunNodes(checked, nodes), err

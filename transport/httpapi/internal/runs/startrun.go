@@ -60,7 +60,7 @@ func (a *API) limitRunner(r *http.Request, key model.JobKey, body *api.StartRun)
 	case body.Time != "" || body.Again:
 		return respond.Forbidden("%s is a runner of job %s, and only an operator may run it for another time", caller.Subject(), key)
 	case job != nil && job.Idle():
-		return fmt.Errorf("%w: job %s is paused or in shadow mode, so only an operator may start it: ask the job's owners", model.ErrConflict, key)
+		return model.Reason("job_idle").Errorf("%w: job %s is paused or in shadow mode, so only an operator may start it: ask the job's owners", model.ErrConflict, key)
 	}
 	if given := r.Header.Get(IdempotencyHeader); given != "" {
 		r.Header.Set(IdempotencyHeader, fmt.Sprintf("%x", sha256.Sum256([]byte(caller.Name+"\x00"+given))))
@@ -131,7 +131,7 @@ func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) 
 	v := a.Store.Read()
 	run := v.Run(cmd.ID)
 	if run == nil {
-		return startedRun{}, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound) // its job was deleted meanwhile
+		return startedRun{}, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound) // its job was deleted meanwhile
 	}
 	started := startedRun{Run: run, index: index}
 	if r.Header.Get(IdempotencyHeader) != "" {
@@ -271,7 +271,7 @@ func (a *API) awaitRelease(r *http.Request, id string) error {
 func overlapping(v *fsm.View, refused *model.Run) error {
 	for other := range v.Rivals(refused.JobKey(), refused.OverlapGroup) {
 		if other.Opened {
-			return fmt.Errorf("job %s, run %s: %w", refused.JobKey(), other.ID, model.ErrOverlap)
+			return model.Reason("run_overlaps").Errorf("job %s, run %s: %w", refused.JobKey(), other.ID, model.ErrOverlap)
 		}
 	}
 	return fmt.Errorf("job %s: %w", refused.JobKey(), model.ErrOverlap)

@@ -2,7 +2,6 @@ package schedule
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"net/http"
 	"strconv"
@@ -81,7 +80,7 @@ func GetCalendar(r *http.Request, s *report.State) (any, error) {
 		return nil, err
 	}
 	if job.Row == nil {
-		return nil, fmt.Errorf("job %s: %w", job.Key, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", job.Key, model.ErrNotFound)
 	}
 	q, zone := r.URL.Query(), cmp.Or(s.ZoneOf(job), time.UTC)
 	if q.Get("tz") != "" {

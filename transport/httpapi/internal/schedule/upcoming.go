@@ -2,7 +2,6 @@ package schedule
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -31,7 +30,7 @@ func (a *API) GetUpcoming(r *http.Request) (pipeline.Reader, error) {
 		if key.Namespace != "" && key.Name != "" && v.Now.Job(key) == nil {
 			deleted := v.Now.DeletedJob(key)
 			if deleted == nil {
-				return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+				return pipeline.Reply{}, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 			}
 			if q.From >= q.Now {
 				return pipeline.Reply{}, respond.NotKept("job %s was deleted%s at %s; see \"rota history\"", key, model.By(deleted.DeletedBy), deleted.DeletedAt.Seconds())
@@ -108,7 +107,7 @@ func (a *API) forecastNodes(q *model.ForecastQuery, v *fsm.View, without []strin
 	}
 	for _, name := range without {
 		if !known[name] {
-			return fmt.Errorf("node %.64q: %w", name, respond.ErrNoNode)
+			return model.Reason("no_node").Errorf("node %.64q: %w", name, respond.ErrNoNode)
 		}
 	}
 	return nil

@@ -37,7 +37,7 @@ func (a *API) WriteUnread(h respond.Handler) respond.Handler {
 		case a.Security != nil && a.Security.Dev(): // no connection leaves this machine
 			return a.Write(h)(w, r)
 		case a.Security == nil || a.Security.Key() == "":
-			return fmt.Errorf("%w: %s has no key file to encrypt a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
+			return model.Reason("no_key_file").Errorf("%w: %s has no key file to encrypt a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
 		case r.TLS == nil:
 			return respond.NewError(http.StatusForbidden, api.CodeTLSRequired, "a secret is not accepted over an unencrypted connection: use https; "+
 				"the rota command does so automatically if it can read the key file, or has a token in $ROTA_TOKEN")
@@ -63,7 +63,7 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request, key model.JobKey
 		return err
 	}
 	if n := len(body.Value); n == 0 || n > model.MaxSecretBytes {
-		return fmt.Errorf("%w: the value of secret %s has %d bytes, but must have 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
+		return model.Reason("secret_size").Errorf("%w: the value of secret %s has %d bytes, but must have 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
 	}
 	if err := checkTeamShare(a.Store.Read(), key, len(body.Value)); err != nil && !caller.IsAdmin() {
 		return err
@@ -111,15 +111,15 @@ func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request, key model.Job
 	}
 	if v := a.Store.Read(); !force && v.Secret(key.Namespace, key.Name) != nil {
 		if app := v.AppWithToken(key.Namespace, key.Name); app != nil {
-			return fmt.Errorf(`%w: secret %s is the token of executor app %s: change that first, or use "rota secret delete --force", after which its executors cannot be called`,
+			return model.Reason("secret_used_by_app").Errorf(`%w: secret %s is the token of executor app %s: change that first, or use "rota secret delete --force", after which its executors cannot be called`,
 				model.ErrConflict, key.Name, app.Name)
 		}
 		if receivers := v.ReceiversWithSecret(key.Namespace, key.Name); len(receivers) > 0 {
-			return fmt.Errorf(`%w: secret %s is used by the receiver %s: change that first, or use "rota secret delete --force", after which its messages fail`,
+			return model.Reason("secret_used_by_receiver").Errorf(`%w: secret %s is used by the receiver %s: change that first, or use "rota secret delete --force", after which its messages fail`,
 				model.ErrConflict, key.Name, respond.Few(receivers))
 		}
 		if jobs := v.JobsWithSecret(key.Namespace, key.Name); len(jobs) > 0 {
-			return fmt.Errorf(`%w: secret %s is used by %s: change them first, or use "rota secret delete --force", after which their next runs fail`,
+			return model.Reason("secret_used_by_jobs").Errorf(`%w: secret %s is used by %s: change them first, or use "rota secret delete --force", after which their next runs fail`,
 				model.ErrConflict, key.Name, respond.Few(jobs))
 		}
 	}

@@ -34,7 +34,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
 	}
 	if body.ExpiresIn < 0 {
-		return respond.BadRequest("expires_in %s: use a duration above 0, or omit it", body.ExpiresIn)
+		return model.Reason("token_lifetime").Wrap(respond.BadRequest("expires_in %s: use a duration above 0, or omit it", body.ExpiresIn))
 	}
 	if body.ExpiresIn > 0 {
 		token.ExpiresAt = now.Add(body.ExpiresIn)
@@ -73,7 +73,7 @@ func checkCalled(v *fsm.View, job *model.JobKey) error {
 	}
 	row := v.Job(*job)
 	if row == nil {
-		return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
+		return model.Reason("no_job").Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
 	}
 	return v.Version(*job, row.Version).Spec().CheckCallable()
 }
@@ -82,7 +82,7 @@ func checkCalled(v *fsm.View, job *model.JobKey) error {
 func checkRunnerJobs(v *fsm.View, token *model.Token) error {
 	for _, job := range token.Jobs {
 		if v.Job(job) == nil {
-			return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
+			return model.Reason("no_job").Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
 		}
 	}
 	return token.CheckFormat(v.Settings())

@@ -42,7 +42,7 @@ type code struct {
 func cliRequestOf(query url.Values) (*cliRequest, error) {
 	challenge, err := base64.RawURLEncoding.DecodeString(query.Get("challenge"))
 	if err != nil || len(challenge) != sha256.Size {
-		return nil, respond.BadRequest("the address is incomplete: copy the whole address that \"rota login\" has printed")
+		return nil, model.Reason("incomplete_address").Wrap(respond.BadRequest("the address is incomplete: copy the whole address that \"rota login\" has printed"))
 	}
 	port, err := decode.NumberOf(query, "port", 0, 65535)
 	return &cliRequest{Challenge: challenge, Port: port}, err
@@ -82,7 +82,8 @@ func (a *API) refuseCLI(w http.ResponseWriter, r *http.Request, to *cliRequest, 
 	if err != nil {
 		return err
 	}
-	if content.Error = body.Message; content.Loopback != "" {
+	content.Error = textsFor(r).describe(body)
+	if content.Loopback != "" {
 		w.Header().Set("Refresh", "0; url="+content.Loopback)
 	}
 	return a.sendPage(w, r, status, content)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -52,7 +53,7 @@ func (a *API) Login(w http.ResponseWriter, r *http.Request) error {
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
 	if err := r.ParseForm(); err != nil {
-		return a.refuse(w, r, home, respond.BadRequest("the form cannot be read: enter only the token"))
+		return a.refuse(w, r, home, model.Reason("invalid_form").Wrap(respond.BadRequest("the form cannot be read: enter only the token")))
 	}
 	next := nextOf(r.PostForm.Get("next"))
 	if err := a.Guard.AwaitSessions(r.Context()); err != nil {
@@ -87,5 +88,5 @@ func (a *API) refuse(w http.ResponseWriter, r *http.Request, next string, reason
 	if status == http.StatusUnauthorized {
 		status = http.StatusForbidden // 401 would require a challenge, and the browser would prompt for a password
 	}
-	return a.sendPage(w, r, status, page{Next: next, Error: body.Message})
+	return a.sendPage(w, r, status, page{Next: next, Error: textsFor(r).describe(body)})
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/subtle"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"net/http"
 	"strings"
 	"time"
@@ -35,14 +36,14 @@ type attempt struct {
 }
 
 var (
-	errNoProvider = respond.NotKept("this node has no OIDC provider: use a token, or ask an admin to add an oidc block to the agent's configuration")
-	errNoAttempt  = respond.BadRequest("this sign-in has expired, or was started in another browser or tab: start again")
-	errProvider   = respond.NewError(http.StatusBadGateway, api.CodeUnreachable,
-		"the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token")
-	errOtherIssuer = respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider names another issuer than the agent's oidc block: "+
-		`an admin must set issuer to the value that "rota doctor" shows; until then, use a token`)
-	errClientRefused = respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider refused this cluster's client credentials: "+
-		"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token")
+	errNoProvider = model.Reason("no_provider").Wrap(respond.NotKept("this node has no OIDC provider: use a token, or ask an admin to add an oidc block to the agent's configuration"))
+	errNoAttempt  = model.Reason("sign_in_expired").Wrap(respond.BadRequest("this sign-in has expired, or was started in another browser or tab: start again"))
+	errProvider   = model.Reason("provider_unreachable").Wrap(respond.NewError(http.StatusBadGateway, api.CodeUnreachable,
+		"the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token"))
+	errOtherIssuer = model.Reason("other_issuer").Wrap(respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider names another issuer than the agent's oidc block: "+
+		`an admin must set issuer to the value that "rota doctor" shows; until then, use a token`))
+	errClientRefused = model.Reason("client_refused").Wrap(respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider refused this cluster's client credentials: "+
+		"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token"))
 )
 
 func (a *API) awaitProvider(ctx context.Context) error {
@@ -105,11 +106,15 @@ func (a *API) Callback(w http.ResponseWriter, r *http.Request) error {
 
 // explainRefusal returns the error for a provider's refusal of a sign-in.
 func explainRefusal(code, description string) error {
-	fix := "try again, or ask an admin"
-	if code == "invalid_scope" || strings.Contains(description, "AADSTS650053") { // Entra ID has its own code for an unknown scope
-		fix = `an admin must remove the scope that it does not know, such as "groups", from scopes in the agent's oidc block`
+	details := fmt.Sprintf("%.60q, %.200q", code, description)
+	refused := func(fix string) error {
+		return respond.Forbidden("the identity provider refused the sign-in (%s): %s", details, fix)
 	}
-	return respond.Forbidden("the identity provider refused the sign-in (%.60q, %.200q): %s", code, description, fix)
+	if code == "invalid_scope" || strings.Contains(description, "AADSTS650053") { // Entra ID has its own code for an unknown scope
+		fix := `an admin must remove the scope that it does not know, such as "groups", from scopes in the agent's oidc block`
+		return model.Reason("unknown_scope").Wrap(refused(fix), details)
+	}
+	return model.Reason("provider_refused").Wrap(refused("try again, or ask an admin"), details)
 }
 
 // fail reports the failure of a sign-in to the browser, and to "rota login" if that command has started it.
@@ -126,7 +131,7 @@ func (a *API) providerError(r *http.Request, err error) error {
 	if denied, ok := errors.AsType[*oidc.DeniedError](err); ok {
 		a.Logger.Info("sign-in denied", "address", a.Guard.AddressOf(r), "reason", reason,
 			"groups", listForLog(denied.Groups), "claims", listForLog(denied.Claims))
-		return respond.Forbidden("%s", reason)
+		return respond.WithReasonOf(err, respond.Forbidden("%s", reason))
 	}
 	if _, fresh := a.failures.Pass("provider", time.Now()); fresh { // anyone can cause these
 		a.Logger.Warn("sign-in with the OIDC provider failed", "address", a.Guard.AddressOf(r), "error", reason)

@@ -5,9 +5,10 @@ import (
 	"html/template"
 	"net/http"
 	"net/url"
-	"strings"
 	"sync"
 
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -43,17 +44,19 @@ func (a *API) sendPage(w http.ResponseWriter, r *http.Request, status int, conte
 	return respond.HTML(w, status, pageTemplate, content, pageCSS, "'self'")
 }
 
-// texts are the messages of the page in one language. Errors are in English, as in the web UI.
+// texts are the messages of the page in one language.
 type texts struct {
 	Language, Title, Token, TokenHelp, Submit, WithProvider, Or, Failed string
 	CLITitle, CLIWarning, CLIContinue, CLIPaste, CLIStop                string
 	// Notices are selected by the parameter notice.
 	Notices map[string]string
+	// Reasons are selected by the reason or the code of an error. English uses the messages of the errors instead.
+	Reasons map[string]string
 }
 
 // textsFor returns the messages in the browser's first language.
 func textsFor(r *http.Request) *texts {
-	if strings.HasPrefix(r.Header.Get("Accept-Language"), "zh") {
+	if decode.AcceptedLanguage(r) == model.LanguageChinese {
 		return &chinese
 	}
 	return &english
@@ -76,6 +79,7 @@ var english = texts{
 
 var chinese = texts{
 	Language: "zh-Hans", Title: "登录 rota", Token: "令牌", Submit: "登录", WithProvider: "使用 %s 登录", Or: "或", Failed: "登录失败：",
+	Reasons:     chineseReasons,
 	TokenHelp:   "管理员可用“rota token create”创建令牌。",
 	CLITitle:    "登录命令行",
 	CLIWarning:  "仅当你刚刚亲自运行了“rota login”时才继续。该命令将使用以下身份：",

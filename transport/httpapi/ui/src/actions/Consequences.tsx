@@ -18,7 +18,9 @@ export function Consequences({ dryRun, body }: { dryRun: string; body: object })
     <Notice tone="warn">
       <strong>{t("Check the effects on runs and on other jobs")}</strong>
       {warnings.map((warning) => (
-        <p key={warning}>{warning}</p>
+        <p key={warning} lang="en">
+          {warning}
+        </p>
       ))}
     </Notice>
   );

@@ -1,10 +1,10 @@
 import { absolute } from "../base";
-import { t } from "../i18n/i18n";
+import { language, t } from "../i18n/i18n";
 import { address } from "../router";
 import { url } from "../urls";
 import type { Diagnostic, ErrorBody } from "./schema";
 
-/** A request that failed. Its message is for people. Status 0 means that no answer came. */
+/** A request that failed. Its message is for people, and in the chosen language. Status 0 means that no answer came. */
 export class ApiError extends Error {
   constructor(
     message: string,
@@ -28,6 +28,12 @@ export function showLogin(notice: string, next = ""): void {
   location.assign(absolute(url("/login", { notice, next: next.slice(1) })));
 }
 
+/** The message of an error in the chosen language. The Chinese sentences are loaded with the first error. */
+async function messageOf(error: ErrorBody): Promise<string> {
+  const chinese = language.value === "zh" ? await import("../i18n/errors-zh").catch(() => undefined) : undefined;
+  return chinese?.describeError(error) ?? error.message;
+}
+
 /** Fetches a path of this node, and throws an ApiError unless that succeeds. */
 export async function request(path: string, init: RequestInit = {}): Promise<Response> {
   const limit = AbortSignal.timeout(timeout);
@@ -43,7 +49,8 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   // A node that offers sessions sends this challenge instead of Basic.
   if (answer.headers.get("WWW-Authenticate")?.startsWith("Bearer") && !session.leaving) showLogin("ended", address.value);
   const body = (await answer.json().catch(() => null)) as { error?: ErrorBody } | null;
-  throw new ApiError(body?.error?.message ?? `HTTP ${answer.status}`, answer.status, body?.error?.diagnostics);
+  if (!body?.error?.message) throw new ApiError(`HTTP ${answer.status}`, answer.status);
+  throw new ApiError(await messageOf(body.error), answer.status, body.error.diagnostics);
 }
 
 export async function get<T>(path: string, signal?: AbortSignal): Promise<T> {
