@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,9 +14,9 @@ import (
 type MakeUp struct {
 	// RunID is the run that has, or may have, done a part of the work.
 	RunID string
-	// Unsafe explains why that run can be neither resumed nor replaced without a person's decision. It is empty if the run
+	// Unsafe explains why that run can be neither resumed nor replaced without a person's decision. It is nil if the run
 	// can be resumed.
-	Unsafe string
+	Unsafe *Phrase
 	// Task is the task from which a person would repeat the run. It is empty if no task is at fault.
 	Task string
 }
@@ -29,7 +28,7 @@ func PlanMakeUp(v *View, row *model.Fire, b *model.Backfill, at model.Time) Make
 	case id == "":
 		return MakeUp{}
 	case v.Run(id) == nil:
-		return MakeUp{RunID: id, Unsafe: "it has left memory, and a part of it may have succeeded"}
+		return MakeUp{RunID: id, Unsafe: phrase("it has left memory, and a part of it may have succeeded")}
 	}
 	return PlanResume(v, v.Run(id), at)
 }
@@ -122,13 +121,13 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 	}
 	switch {
 	case err != nil:
-		m.Unsafe = "it cannot be retried (" + err.Error() + ")"
+		m.Unsafe = phrase("it cannot be retried (%s)", err)
 	case plan.lessTrusted:
-		m.Unsafe = "the current version of the job runs as further users"
+		m.Unsafe = phrase("the current version of the job runs as further users")
 	default:
 		m.Task, m.Unsafe = v.findUnsafeStep(run, plan, loads.repeated, at)
 	}
-	if m.Unsafe != "" {
+	if m.Unsafe != nil {
 		return nil, m
 	}
 	return plan, m
@@ -136,8 +135,8 @@ func (v *View) planSafeResume(run *model.Run, at model.Time) (*retryPlan, MakeUp
 
 // findUnsafeStep returns the first task whose result a retry cannot rely on, or whose work it would repeat. The
 // tasks in repeatable may be repeated.
-func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[string]bool, at model.Time) (task, why string) {
-	if task, why = v.findRenamedTask(run, plan); why != "" {
+func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[string]bool, at model.Time) (task string, why *Phrase) {
+	if task, why = v.findRenamedTask(run, plan); why != nil {
 		return task, why
 	}
 	keptBefore := map[string]string{} // for each task, the first kept task among itself and its ancestors
@@ -152,35 +151,35 @@ func (v *View) findUnsafeStep(run *model.Run, plan *retryPlan, repeatable map[st
 		kept, hasWork := step.action == model.RetryKeeps && rt.State == model.TaskSucceeded, v.taskHasDoneWork(run, rt)
 		switch {
 		case kept && step.changed:
-			return t.Name, "task " + t.Name + " has changed since it succeeded"
+			return t.Name, phrase("task %s has changed since it succeeded", t.Name)
 		case kept && t.Sensitive:
-			return t.Name, "task " + t.Name + " is sensitive, so its result may have expired"
+			return t.Name, phrase("task %s is sensitive, so its result may have expired", t.Name)
 		case kept && hasWork:
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], t.Name)
 		case hasCleanedUp(&step, rt) && keptBefore[t.Name] != "":
-			return keptBefore[t.Name], fmt.Sprintf("task %s has run since task %s succeeded, and may have undone it", t.Name, keptBefore[t.Name])
+			return keptBefore[t.Name], phrase("task %s has run since task %s succeeded, and may have undone it", t.Name, keptBefore[t.Name])
 		case !hasWork:
 		case step.action == model.RetryRepeats || t.CallsJob() && step.changed:
-			return t.Name, "the work that has succeeded in task " + t.Name + " would run again"
+			return t.Name, phrase("the work that has succeeded in task %s would run again", t.Name)
 		case t.CallsJob() && step.action == model.RetryContinues:
-			if why := v.whyCallsAreUnsafe(rt, at); why != "" {
+			if why := v.whyCallsAreUnsafe(rt, at); why != nil {
 				return t.Name, why
 			}
 		}
 	}
-	return "", ""
+	return "", nil
 }
 
 // findRenamedTask is findUnsafeStep for a new task, which may be a removed task under another name.
-func (v *View) findRenamedTask(run *model.Run, plan *retryPlan) (task, why string) {
+func (v *View) findRenamedTask(run *model.Run, plan *retryPlan) (task string, why *Phrase) {
 	added := slices.IndexFunc(plan.steps, func(step retryStep) bool { return step.action == model.RetryAdds })
 	for _, rt := range v.removedTasks(run.ID, plan.now) {
 		if added >= 0 && v.taskHasDoneWork(run, rt) {
 			task = plan.steps[added].task.Name
-			return task, "task " + task + " is new, and may repeat the work of the removed task " + rt.Name
+			return task, phrase("task %s is new, and may repeat the work of the removed task %s", task, rt.Name)
 		}
 	}
-	return "", ""
+	return "", nil
 }
 
 // hasCleanedUp reports whether a task has run after the failure of a task that the retry repeats.
@@ -189,20 +188,20 @@ func hasCleanedUp(step *retryStep, rt *model.RunTask) bool {
 }
 
 // whyCallsAreUnsafe is findUnsafeStep for the called runs that the retry of a task would resume.
-func (v *View) whyCallsAreUnsafe(rt *model.RunTask, at model.Time) string {
+func (v *View) whyCallsAreUnsafe(rt *model.RunTask, at model.Time) *Phrase {
 	for call := range v.openCalls(rt) {
 		child := v.Run(call.Child)
 		if child == nil {
-			return "run " + call.Child + ", which task " + rt.Name + " has called, has left memory"
+			return phrase("run %s, which task %s has called, has left memory", call.Child, rt.Name)
 		}
 		if successor, _ := v.SuccessorOf(child); successor != "" || !needsRetry(child) || !v.hasDoneWork(child) {
 			continue
 		}
-		if _, m := v.planSafeResume(child, at); m.Unsafe != "" {
-			return "in the called job " + child.Job + ", " + m.Unsafe
+		if _, m := v.planSafeResume(child, at); m.Unsafe != nil {
+			return phrase("in the called job %s, %s", child.Job, m.Unsafe)
 		}
 	}
-	return ""
+	return nil
 }
 
 // runToResume returns the run that a queued time must continue, or "" if the time gets a new run.

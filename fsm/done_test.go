@@ -240,7 +240,7 @@ func TestAHealLeavesOutWhatIsUnsafeToResume(t *testing.T) {
 			if c.now != nil {
 				l.put(doneSpec(c.now...))
 			}
-			if m := l.planMakeUp(failed); m.Task != c.task || !strings.Contains(m.Unsafe, c.why) {
+			if m := l.planMakeUp(failed); m.Task != c.task || !strings.Contains(m.Unsafe.String(), c.why) {
 				t.Errorf("the plan is %+v", m)
 			}
 			l.healUndone("a", failed.ScheduledAt)
@@ -285,7 +285,7 @@ func TestARunStaysInMemoryUntilItsTimeIsDone(t *testing.T) {
 		l.night(nil)
 	}
 	l.must(model.OpPruneHistory, PruneHistory{At: l.now.Add(8 * model.Day), Jobs: []model.JobKey{key("a")}})
-	if l.view().Run(nothingDone.ID) != nil || l.view().Run(failed.ID) == nil || l.planMakeUp(failed).Unsafe != "" {
+	if l.view().Run(nothingDone.ID) != nil || l.view().Run(failed.ID) == nil || l.planMakeUp(failed).Unsafe != nil {
 		t.Fatal("memory must keep only the run that a heal would resume")
 	}
 	for range s.History.KeepFires() + 1 {
@@ -370,7 +370,7 @@ func TestAHealResumesACalledRun(t *testing.T) {
 	changed := process("first")
 	changed.Args = []string{"x"}
 	l.put(spec("child", 0, changed, process("second", "first")))
-	if m := l.planMakeUp(run); m.Task != "call" || !strings.Contains(m.Unsafe, "in the called job child") {
+	if m := l.planMakeUp(run); m.Task != "call" || !strings.Contains(m.Unsafe.String(), "in the called job child") {
 		t.Errorf("the plan is %+v", m)
 	}
 }

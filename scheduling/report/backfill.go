@@ -2,7 +2,7 @@ package report
 
 import (
 	"cmp"
-	"fmt"
+	"errors"
 	"maps"
 	"slices"
 
@@ -23,7 +23,7 @@ type PastTimes struct {
 // maxTimes bounds one request.
 const maxTimes = 100_000
 
-var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", model.ErrInvalid, maxTimes)
+var errTooMany = model.Reason("too_many_times").Errorf("%w: the range has more than %d times to run for: ask for a part of it", model.ErrInvalid, maxTimes)
 
 // pastTimesByJob collects the times of a request for many jobs.
 type pastTimesByJob map[model.JobKey]*PastTimes
@@ -52,7 +52,7 @@ func (s *State) eachTimeOfRows(q catalog.FireQuery, chosen func(*model.Fire) boo
 		}
 		if unknown := count - len(times); unknown > 0 {
 			p := plan.of(row.JobKey())
-			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
+			p.LeftOut, p.Note = p.LeftOut+unknown, s.text("the version that had some of the times is no longer kept: see rota backfill")
 		}
 		if row.Until != 0 && !withDaysOff {
 			times = withoutSkips(times, s.timetableOfRow(row), model.ReasonCalendar)
@@ -101,16 +101,27 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	}
 	switch err := s.CheckBackfill(p.JobKey, params); {
 	case s.Job(p.JobKey) == nil:
-		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, s.text("the job is deleted")
 	case err != nil:
-		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, err.Error()
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, s.whyNoBackfill(p.JobKey, err)
 	case len(p.Times) > model.MaxBackfills:
-		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, fmt.Sprintf("a job takes at most %d times: ask for a part", model.MaxBackfills)
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, s.text("a job takes at most %d times: ask for a part", model.MaxBackfills)
 	case s.Job(p.JobKey).Paused:
-		p.Note = cmp.Or(p.Note, "the job is paused: they run once it is resumed")
+		p.Note = cmp.Or(p.Note, s.text("the job is paused: they run once it is resumed"))
 	}
 	s.noteMoves(p)
 	s.noteSchedules(p)
+}
+
+// whyNoBackfill describes an error of [fsm.View.CheckBackfill] for a job that exists.
+func (s *State) whyNoBackfill(key model.JobKey, err error) string {
+	if missing, ok := errors.AsType[*model.MissingParamError](err); ok {
+		return s.text("param %q of job %s has no default and must be given", missing.Param, key)
+	}
+	if s.Job(key).Shadow {
+		return s.text(`job %s is in shadow mode: "rota shadow release" activates it`, key)
+	}
+	return err.Error()
 }
 
 // noteMoves records how far a calendar has moved each time. The schedule that made the time due decides if it is still
@@ -140,7 +151,7 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 	}
 	j := s.Catalog().Job(key)
 	if spec := j.Version.Spec(); len(spec.Schedules)+len(spec.After) == 0 && fsm.First(s.Fires(key)) == nil {
-		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, model.ErrInvalid, key)
+		return nil, model.Reason("no_schedule").Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, model.ErrInvalid, key)
 	}
 	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
 		return nil, err
@@ -188,7 +199,7 @@ func withoutSkips(times []model.Time, table cronspec.Timetable, reason string) [
 
 func checkParallel(spec *model.JobSpec, parallel int) error {
 	if parallel > 1 && spec.Exclusive() {
-		return fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, spec.Key())
+		return model.Reason("not_parallel").Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, spec.Key())
 	}
 	return nil
 }

@@ -19,8 +19,8 @@ func (s *State) leaveOutFullLoads(p *PastTimes, params map[string]string) {
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
 	}
-	p.Note = strings.TrimSuffix("times whose last success is not known are left out, because they would load all data again: "+
-		"if that is intended, add --again; "+p.Note, "; ")
+	p.Note = strings.TrimSuffix(s.text("times whose last success is not known are left out, because they would load all data again: if that is intended, add --again")+
+		s.text("; ")+p.Note, s.text("; "))
 }
 
 // whyFullLoad explains why a new run for a time of an incremental job would load all data again, or returns "".
@@ -32,7 +32,7 @@ func (p *makeUpPlanner) whyFullLoad(t undoneTime) string {
 		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.versionOfRow(t.job, t.Row))
 	}
 	if fsm.LacksLastSuccess(p.View, t.job, t.BackfillTime, p.Params) {
-		return "no success before that time is known, and later times have been loaded, so a run would load all data again"
+		return p.text("no success before that time is known, and later times have been loaded, so a run would load all data again")
 	}
 	return ""
 }

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -16,8 +15,7 @@ func (s *State) addFollowerTimes(p *PastTimes, r model.Range) {
 		}
 	}
 	if j := s.Catalog().Job(p.JobKey); len(j.Version.Spec().Schedules) == 0 && (len(p.Times) == 0 || j.Sums() != nil && j.Sums().Until >= r.From) {
-		p.Note = `a job without a schedule has only the times that "rota fires" lists and that are still in memory: ` +
-			`for others, backfill the job that it follows, or use "rota run --time"`
+		p.Note = s.text(`a job without a schedule has only the times that "rota fires" lists and that are still in memory: for others, backfill the job that it follows, or use "rota run --time"`)
 	}
 }
 
@@ -29,7 +27,7 @@ func (s *State) leaveOutNotified(p *PastTimes, params map[string]string) {
 			return false
 		}
 		p.LeftOut++
-		p.Note = fmt.Sprintf(`a notify block gave params to the run for %s: repeat it with "rota retry %s", or give them to "rota backfill --again" with --param`,
+		p.Note = s.text(`a notify block gave params to the run for %s: repeat it with "rota retry %s", or give them to "rota backfill --again" with --param`,
 			t.Time.Seconds(), f.RunID)
 		return true
 	})

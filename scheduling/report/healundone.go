@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
 	"time"
@@ -284,7 +283,7 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 	b := t.request
 	t.needsParams = len(p.Params) == 0 && (t.row.HadParams() || b != nil && b.HadParams && b.RunID == runID)
 	if t.needsParams {
-		return "its run was given params, which a new run would not get", "rota retry " + runID
+		return p.text("its run was given params, which a new run would not get"), "rota retry " + runID
 	}
 	if p.Again {
 		return "", ""
@@ -293,7 +292,7 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 		return p.whyFullLoad(*t), ""
 	}
 	if p.hasUncountedSuccess(runID) {
-		return "a lost node has reported a success that did not count", "rota why " + runID
+		return p.text("a lost node has reported a success that did not count"), "rota why " + runID
 	}
 	if why := p.whyUnknown(*t); why != "" {
 		return why, ""
@@ -302,18 +301,18 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 	reloads := fsm.RepeatedLoads(p.View, t.job, t.Time, t.row, t.request, m.RunID)
 	switch {
 	case m.RunID != "" && p.isArchived(t.request):
-		return fmt.Sprintf("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
+		return p.text("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
 	case m.Task != "":
-		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), fromTaskCommand(m)
-	case m.Unsafe != "":
-		return fmt.Sprintf("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe), ""
+		return p.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.text)), fromTaskCommand(m)
+	case m.Unsafe != nil:
+		return p.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.text)), ""
 	case len(reloads) > 0:
-		why = fmt.Sprintf("a later run has loaded its period, and task %s would load it again", reloads[0])
+		why = p.text("a later run has loaded its period, and task %s would load it again", reloads[0])
 		return cmp.Or(p.whyFullLoad(*t), why), p.markDoneCommand(runID, reloads)
 	case m.RunID == "":
 		return p.whyFullLoad(*t), ""
 	case !p.Settings().Supports(model.FeatureResumingHeals):
-		return "a heal can resume runs only after all servers have been upgraded", "rota retry " + m.RunID + " --update"
+		return p.text("a heal can resume runs only after all servers have been upgraded"), "rota retry " + m.RunID + " --update"
 	default:
 		t.resumes = m.RunID
 	}

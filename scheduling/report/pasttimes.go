@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -118,14 +117,14 @@ func (p *pastState) whyUnknown(t undoneTime) string {
 			p.knowsRestore[t.job] = p.archiveHasReplacedRuns(selectorOf(t.job))
 		}
 		if !p.knowsRestore[t.job] {
-			return "it may have run between a backup and its restore, and the archive lacks that period"
+			return p.text("it may have run between a backup and its restore, and the archive lacks that period")
 		}
 	}
 	if t.Archived == nil || requestsLeftUntil(j) < t.Time {
 		return ""
 	}
 	if lost, _ := p.lostUntil(j); lost >= t.Time {
-		return fmt.Sprintf("it may have been made up, and the archive lacks runs up to %s", min(lost, p.Now).Seconds())
+		return p.text("it may have been made up, and the archive lacks runs up to %s", min(lost, p.Now).Seconds())
 	}
 	return ""
 }
@@ -134,7 +133,7 @@ func (p *pastState) whyUnknown(t undoneTime) string {
 func (p *pastState) noteMissingRows(plan pastTimesByJob, q catalog.FireQuery) {
 	for j := range p.Catalog().Jobs(q.Jobs, model.JobKey{}) {
 		if until := p.firesRemovedUntil(j, &q); j.Row != nil && until != 0 && until >= q.From {
-			plan.of(j.Key).Note = "the history lacks outcomes up to " + until.Seconds() + `, so earlier times may be missing: see "rota backfill --again"`
+			plan.of(j.Key).Note = p.text(`the history lacks outcomes up to %s, so earlier times may be missing: see "rota backfill --again"`, until.Seconds())
 		}
 	}
 }

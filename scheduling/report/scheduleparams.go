@@ -71,7 +71,7 @@ func (s *State) noteSchedules(p *PastTimes) {
 		}
 		if !known {
 			p.LeftOut++
-			p.Note = "the schedules have changed, so the params of some times are unknown: see rota backfill"
+			p.Note = s.text("the schedules have changed, so the params of some times are unknown: see rota backfill")
 			continue
 		}
 		t.Schedules, t.ScheduleDigest = set, digest

@@ -1,13 +1,13 @@
 package report
 
 import (
-	"fmt"
 	"iter"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/archive"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -27,7 +27,7 @@ type State struct {
 	NoLeaderSince model.Time
 	// Archive has the records that have left memory. It may be nil.
 	Archive *archive.Archive
-	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.
+	// Language is "zh" for explanations, and for the notes of heals and backfills, in Simplified Chinese. Any other value means English.
 	Language string
 
 	timetables  cronspec.Cache
@@ -42,7 +42,7 @@ func (s *State) Known(key model.JobKey) (*catalog.Job, error) {
 	if j := s.Catalog().Job(key); j != nil {
 		return j, nil
 	}
-	return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+	return nil, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 }
 
 // maxNested is how many rows of a job's other schedules may lie within one that stands for many times.
@@ -77,4 +77,9 @@ func (s *State) stateOf(f *model.Fire) string {
 		return string(r.State)
 	}
 	return f.Outcome
+}
+
+// text formats a message in the language of the state.
+func (s *State) text(format string, args ...any) string {
+	return translation.LocaleOf(s.Language).Text(format, args...)
 }

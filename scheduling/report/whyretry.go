@@ -45,7 +45,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
 	switch m := fsm.PlanResume(e.View, r, e.Now); {
 	case m.Task != "" && refusal == "" && r.Caller == nil:
-		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe)
+		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe.In(e.text))
 		e.suggestChoices(output, fromTaskCommand(m), retryLatestCommand(r))
 	case calls.obstacle != "" && refusal == "":
 		if !calls.ownVersionMayFail {

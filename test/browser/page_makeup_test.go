@@ -85,6 +85,15 @@ func testMakeUp(t *testing.T, s *site) {
 	makeUp("Times that need your decision: 1")
 	tab.WaitText(".preview code", "--from-task charge")
 	keepPictures(tab, "undecided")
+	tab.Press("Escape")
+	for _, language := range [][3]string{{"zh", "补跑", "任务 charge 在成功之后已被修改"}, {"en", "Make up times", "task charge has changed"}} {
+		tab.Click("header button[value=" + language[0] + "]")
+		openAction(tab, language[1])
+		tab.WaitText(".preview", language[2])
+		tab.Press("Escape")
+	}
+	openAction(tab, "Make up times")
+	tab.WaitText(".preview", "Times that need your decision: 1")
 	expectRefusal(tab, "cannot be resumed safely")
 	tab.Run(`document.querySelector("[name=again]").focus()`)
 	tab.Press(" ")

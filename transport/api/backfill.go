@@ -24,7 +24,8 @@ func (o BackfillOptions) post(path string, s Selection, pairs ...string) request
 	return request{method: http.MethodPost, path: path, query: q}
 }
 
-// Backfilled is the result of a heal or a backfill.
+// Backfilled is the result of a heal or a backfill. Its explanations are in Chinese if the header Accept-Language begins
+// with zh.
 type Backfilled struct {
 	model.Range
 	// DryRun is true if the request was a dry run, so nothing was queued.

@@ -1,5 +1,5 @@
-// Package translation formats the messages of the explanations and the health checks, and the values in them, in English
-// or Simplified Chinese. A message without a translation stays in English.
+// Package translation formats the messages of the explanations, the health checks and the heals, and the values in them, in
+// English or Simplified Chinese. A message without a translation stays in English.
 package translation
 
 import (
@@ -22,6 +22,7 @@ var chinese = func() Locale {
 	maps.Copy(all, chineseProblems)
 	maps.Copy(all, chineseWhy)
 	maps.Copy(all, chineseUndone)
+	maps.Copy(all, chineseMakeUp)
 	return all
 }()
 

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,11 +18,14 @@ import (
 
 // formatArgument gives the position of the format string for each method that translates it.
 var formatArgument = map[string]int{
-	"Text": 0, "Format": 0, "text": 0, "format": 0, "line": 0, "detail": 0, "suggest": 0, "verdict": 1, "causef": 1, "describeCause": 1,
+	"Text": 0, "Format": 0, "text": 0, "format": 0, "line": 0, "detail": 0, "suggest": 0, "verdict": 1, "causef": 1, "describeCause": 1, "phrase": 0,
 }
 
-// notMessages are the literals that look like messages but are flags, attributes, units or errors.
-var notMessages = []string{" --namespace ", " --to ", "rota retry ", "rota why ", ", jitter ", ", not_before ", ", not_after ", "%d bytes", "%w: at: %w"}
+// notMessages are the literals that look like messages but are flags, attributes or units.
+var notMessages = []string{
+	" --namespace ", " --to ", "rota retry ", "rota why ", ", jitter ", ", not_before ", ", not_after ", "%d bytes",
+	" --update", " --update --from-task ", " --mark-done ", " --latest", " --again",
+}
 
 // messageLiterals returns the string literals of the health checks and the explanations. The value is true if every occurrence of the literal
 // is passed to a locale.
@@ -36,7 +40,11 @@ func messageLiterals(t *testing.T) map[string]bool {
 	})
 	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
 	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
-	for _, name := range slices.Concat(health, why, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
+	makeUps := []string{
+		"../../healundone.go", "../../backfill.go", "../../backfillloads.go", "../../followertimes.go", "../../scheduleparams.go", "../../pasttimes.go",
+		"../../../../fsm/done_resume.go",
+	}
+	for _, name := range slices.Concat(health, why, makeUps, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -44,17 +52,19 @@ func messageLiterals(t *testing.T) map[string]bool {
 		if err != nil {
 			t.Fatal(err)
 		}
-		formats := map[ast.Node]bool{}
+		formats, ofErrors := map[ast.Node]bool{}, map[ast.Node]bool{}
 		for node := range ast.Preorder(file) {
 			switch n := node.(type) {
 			case *ast.CallExpr:
-				if f, ok := n.Fun.(*ast.SelectorExpr); ok {
-					if i, translates := formatArgument[f.Sel.Name]; translates {
-						formats[n.Args[i]] = true
-					}
+				name := types.ExprString(n.Fun)
+				name = name[strings.LastIndex(name, ".")+1:]
+				if i, translates := formatArgument[name]; translates {
+					formats[n.Args[i]] = true
+				} else if name == "Errorf" { // an error is translated by its reason
+					ofErrors[n.Args[0]] = true
 				}
 			case *ast.BasicLit:
-				if text, err := strconv.Unquote(n.Value); err == nil {
+				if text, err := strconv.Unquote(n.Value); err == nil && !ofErrors[n] {
 					before, seen := literals[text]
 					literals[text] = formats[n] && (before || !seen)
 				}

@@ -41,6 +41,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 	if err := cmp.Or(badRange, badParallel, badDry, badAgain); err != nil {
 		return nil, err
 	}
+	s.Language = decode.AcceptedLanguage(r)
 	if needsFrom && past.From == 0 {
 		return nil, respond.BadRequest("from is missing: name the first time to run for")
 	}
@@ -140,7 +141,7 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 	s, caller := req.state, auth.CallerOf(r)
 	job := s.Job(key)
 	if job == nil {
-		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		return nil, model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	}
 	spec := s.Version(key, job.Version).Spec()
 	if _, err := spec.ResolveParams(params); err != nil {
@@ -162,7 +163,7 @@ func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfi
 		req.command.Jobs = batch
 		counts, err := a.queueBatch(r, req)
 		if err != nil && req.answer.Queued > 0 && !req.answer.DryRun {
-			return fmt.Errorf("%d times were queued, then: %w", req.answer.Queued, err)
+			return model.Reason("partly_queued").Errorf("%d times were queued, then: %w", req.answer.Queued, err)
 		} else if err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import type { Backfilled, BackfilledJob, Fire, Job, UndoneTime, Unqueued } from 
 import { Badge, reasonText } from "../components/Badge";
 import { millis, Time } from "../components/Time";
 import { localised } from "../components/Words";
-import { t, word } from "../i18n/i18n";
+import { language, t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
@@ -42,7 +42,7 @@ function TimePlan({ time }: { time: UndoneTime }) {
   return (
     <p>
       <Badge state={time.state} /> {jobLabel(id)} <Time at={time.time} job={id} />{" "}
-      <strong>{time.left_out ? t("Left out:") : plan}</strong> <span lang="en">{localised(time.left_out ?? "", id)}</span>{" "}
+      <strong>{time.left_out ? t("Left out:") : plan}</strong> {localised(time.left_out ?? "", id)}{" "}
       {time.may_have_run && t("Its result was lost, so its work may have been done.")}
       {time.fix && (
         <>
@@ -86,6 +86,11 @@ function summaryOf(responses: Backfilled[], again: boolean) {
     </>
   );
 }
+
+/** The server translates the notes of a heal or a backfill. */
+const inChosenLanguage = () => ({ "Accept-Language": language.value });
+
+const sendHeal = (query: Params) => send<Backfilled>("POST", url("/v1/heal", query), undefined, inChosenLanguage());
 
 const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
 
@@ -139,7 +144,7 @@ export function backfill(job: Job): Action {
   const request = (form: FormData, dryRun: boolean) => {
     const times = field(form, "times");
     const query = { ...rangeOf(form, zone), again: times === "again" || anew(form), failed: times === "failed", dry_run: dryRun };
-    return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form) });
+    return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form) }, inChosenLanguage());
   };
   const perform = (form: FormData) => request(form, false).then(requireQueued);
   return {
@@ -198,7 +203,7 @@ export function healPeriod(
     const reason = field(form, "reason");
     const times = reason === "undone" ? { undone: true } : { reason };
     const query = { ...filter, ...rangeOf(form, zone), ...times, namespace, again: form.has("again"), dry_run: dryRun };
-    return send<Backfilled>("POST", url("/v1/heal", query));
+    return sendHeal(query);
   };
   return {
     verb: t("Make up times"),
@@ -246,7 +251,7 @@ async function healRow(fire: Fire, form: FormData, dryRun: boolean) {
     to: utcText(millis(until ?? from) + 1),
     ...(hasFailed(fire) ? { undone: true } : { reason }),
   };
-  const request = (more: Params) => send<Backfilled>("POST", url("/v1/heal", { ...query, ...more }));
+  const request = (more: Params) => sendHeal({ ...query, ...more });
   const again = form.has("again") && !!(await request({ dry_run: true })).undecided;
   return request({ again, dry_run: dryRun });
 }
