@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api/glossary"
 )
 
@@ -76,6 +77,20 @@ func TestEveryCauseHasASentence(t *testing.T) {
 	for _, kind := range kinds {
 		if !strings.Contains(sentences, "\n  "+kind[1]+": (") {
 			t.Errorf("src/i18n/zh-causes.ts has no sentence for the cause %s", kind[1])
+		}
+	}
+}
+
+func TestEveryProblemHasASentence(t *testing.T) {
+	sentences := sources(t, "src/i18n/problems-zh.ts", "")
+	for _, kind := range model.ProblemKinds() {
+		if !strings.Contains(sentences, "\n  "+kind+": ") {
+			t.Errorf("src/i18n/problems-zh.ts has no sentence for the problem %s", kind)
+		}
+	}
+	for _, event := range slices.Concat(model.JobEvents(), model.ClusterEvents()) {
+		if glossary.Chinese()[event] == "" {
+			t.Errorf("%s has no word for the event %s", wordsFile, event)
 		}
 	}
 }

@@ -38,22 +38,25 @@ export const causeText = (cause: Cause, job?: JobId) => shortened(causeSentence(
 
 /**
  * A sentence that may be cut off in its cell, so its tooltip repeats it in full. If the sentence is the translation of a
- * cause, the tooltip adds the English text, which can have more details. `frame` puts the sentence into a longer one.
+ * cause or of `original`, the tooltip adds the English text, which can have more details.
+ * `frame` puts the sentence into a longer one.
  */
 export function Words({
   text,
   cause,
+  original = cause?.text,
   job,
   frame,
 }: {
   text?: string;
   cause?: Cause;
+  original?: string;
   job?: JobId;
   frame?: (text: string) => string;
 }) {
   const sentence = cause ? causeText(cause, job) : localised(text ?? "", job);
   const shown = frame?.(sentence) ?? sentence;
-  const english = cause ? shortened(cause.text, job) : "";
+  const english = cause ? shortened(original ?? "", job) : localised(original ?? "", job);
   return shown ? <span title={shown.includes(english) ? shown : `${shown}\n${english}`}>{shown}</span> : <None />;
 }
 

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Event as ApiEvent, NodeRecord, Notification } from "../api/schema";
+import { word } from "../i18n/i18n";
 import { load, store } from "../stored";
 import { clusterTime } from "../time/clock";
 import { jobId, type JobId } from "../urls";
@@ -15,6 +16,8 @@ export interface Happening {
   /** A node, or a receiver. */
   subject: string;
   detail?: string;
+  /** The English text of which the detail may be a translation. */
+  original?: string;
   job?: JobId;
   run?: string;
 }
@@ -45,7 +48,7 @@ export const hasChosenStatus = (status: string, node: Pick<NodeRecord, "status_s
 
 export function ofNotification(n: Notification, state: string = n.status): Happening {
   const at = state === "delivered" || !n.occurred_at ? clusterTime() : Date.parse(n.occurred_at);
-  const detail = [!n.job && n.receiver, n.event, n.last_error].filter(Boolean).join(": ");
+  const detail = [!n.job && n.receiver, word(n.event), n.last_error].filter(Boolean).join(": ");
   return {
     id: `notification ${n.seq} ${state}`,
     at,

@@ -8,7 +8,8 @@ import { Failure, Page } from "../components/Page";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { millis, None, Time } from "../components/Time";
 import { Words } from "../components/Words";
-import { t, word } from "../i18n/i18n";
+import { language, t, word } from "../i18n/i18n";
+import { describeProblem } from "../i18n/problems-zh";
 import { hasChosenStatus, observed, ofNode, ofNotification, type Happening } from "../live/observed";
 import { param } from "../router";
 import { durationText } from "../time/format";
@@ -28,8 +29,9 @@ const groups: [Happening["kind"], string][] = [
   ["cluster", "format_raised,clock_set,backup_restored"],
 ];
 
-function detailOf({ from, to, problem, text, kind }: ClusterEvent, group: Happening["kind"]): string {
-  if (group === "problem") return `${word(problem ?? "")}: ${text}`;
+function detailOf(event: ClusterEvent, group: Happening["kind"]): string {
+  const { from, to, problem, text, kind } = event;
+  if (group === "problem") return language.value === "zh" ? describeProblem(event) : `${word(problem ?? "")}: ${text}`;
   if (kind === "agent_crashed") return t("Restarted after a crash, a kill or a power cut");
   if (!from) return "";
   if (to) return `${from} → ${to}`;
@@ -49,6 +51,7 @@ function ofClusterEvent(event: ClusterEvent): Happening {
     state: kind,
     subject: node,
     detail,
+    original: group === "problem" ? event.text : undefined,
     job: namespace && job ? jobId({ namespace, job }) : undefined,
   };
 }
@@ -64,7 +67,9 @@ const columns = (): Column<Happening>[] => [
   },
   {
     title: t("Details"),
-    cell: ({ subject, job, detail }) => <Words text={[job && subject, detail].filter(Boolean).join(" · ")} job={job} />,
+    cell: ({ subject, job, detail, original }) => (
+      <Words text={[job && subject, detail].filter(Boolean).join(" · ")} original={original} job={job} />
+    ),
   },
   { title: t("Run"), width: 134, show: "minor", cell: ({ run }) => <RunLink id={run} /> },
 ];
