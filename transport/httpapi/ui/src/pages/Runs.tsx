@@ -2,6 +2,7 @@ import { BulkActions } from "../actions/ActionDialog";
 import { cancel, retry } from "../actions/runs";
 import type { RunRecord } from "../api/schema";
 import { Badge } from "../components/Badge";
+import type { Cell } from "../components/csv";
 import { Export, type CsvFormat } from "../components/Export";
 import { Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { NodeLinks, pastJobColumn, RunLink } from "../components/Links";
@@ -9,7 +10,7 @@ import { Page } from "../components/Page";
 import { HistoryTable, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
 import { RangeFilter } from "../components/RangeFilter";
-import { dueOf, RunDuration } from "../components/RunDuration";
+import { dueOf, runDuration, RunDuration } from "../components/RunDuration";
 import { shownState } from "../components/states";
 import { tightTimeWidth, type Column } from "../components/Table";
 import { millis, Time } from "../components/Time";
@@ -77,27 +78,31 @@ const failedRunColumns = () =>
     .filter(({ title }) => title !== t("State"))
     .map((column) => (column.title === t("Cause") ? { ...column, least: 300 } : column));
 
-const csvFields = [
-  "id",
-  "namespace",
-  "job",
-  "version",
-  "state",
-  "trigger",
-  "started_by",
-  "scheduled_at",
-  "started_at",
-  "ended_at",
-  "idle",
-  "side",
-  "command",
-  "error_line",
-] as const;
+/** The columns are those of `rota runs --csv`, followed by the last line of error output. */
+const csvColumns: Record<string, (run: RunRecord) => Cell> = {
+  run: (run) => run.id,
+  namespace: (run) => run.namespace,
+  job: (run) => run.job,
+  version: (run) => run.version,
+  state: (run) => run.state,
+  trigger: (run) => run.trigger,
+  started_by: (run) => run.started_by,
+  approved_by: (run) => run.approved_by?.join(", "),
+  due_at: dueOf,
+  started_at: (run) => run.started_at,
+  ended_at: (run) => run.ended_at,
+  seconds: (run) => run.started_at && run.ended_at && runDuration(run, 0) / 1000,
+  retries: (run) => run.retries ?? 0,
+  nodes: (run) => run.nodes?.join(" "),
+  params: (run) => run.params && JSON.stringify(run.params),
+  reason: (run) => (run.failure ?? run.cause)?.text ?? run.reason,
+  error_line: (run) => run.error_line,
+};
 
 const csv: CsvFormat<RunRecord> = {
   name: "runs",
-  header: [...csvFields, "nodes", "cause"],
-  rowOf: (run) => [...csvFields.map((name) => run[name]), run.nodes?.join(" "), (run.failure ?? run.cause)?.text ?? run.reason],
+  header: Object.keys(csvColumns),
+  rowOf: (run) => Object.values(csvColumns).map((cellOf) => cellOf(run)),
 };
 
 const filterParams = ["state", "trigger", "node", "from", "to", "by", "failure_group"];
