@@ -86,6 +86,7 @@ func (d *described) decideAndRetry(client *api.Client) {
 		})
 		d.call("GET", "/v1/runs/"+id, "", "")
 		d.call("GET", "/v1/runs/"+id+"/tasks/main/values", "", "")
+		d.call("GET", "/v1/runs/"+id+"/matches?grep=.", "", "")
 		d.call("POST", "/v1/runs/"+id+"/tasks/main/"+verdict, `{"comment": "seen"}`, asJSON)
 	}
 	decide("reject")

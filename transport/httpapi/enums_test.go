@@ -124,6 +124,9 @@ func TestParameterEnums(t *testing.T) {
 		for key := range strings.FieldsSeq(r.about.parameters) {
 			name, _, _ := strings.Cut(key, ":")
 			prefix := path + "?expr=@daily&" + name + "="
+			if strings.HasSuffix(path, "/matches") {
+				prefix = path + "?grep=end&" + name + "="
+			}
 			var values, accepted []string
 			switch like := parameters[key].like.(type) {
 			case oneOf:

@@ -109,7 +109,7 @@ func TestIsolatedTokensReadOnlyTheirNamespaces(t *testing.T) {
 		if r.method != "GET" || r.needs != auth.Viewers && r.needs != auth.Runners {
 			continue
 		}
-		path := fillPath(r.path, "job", w.own)
+		path := strings.Replace(fillPath(r.path, "job", w.own), "/matches", "/matches?grep=.", 1)
 		if paths = append(paths, path); strings.Contains(r.about.parameters, "namespace") && !strings.Contains(r.path, "{") {
 			paths = append(paths, path+"?namespace=*")
 		}

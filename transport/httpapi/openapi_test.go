@@ -157,7 +157,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	for _, r := range w.api.table() {
 		if r.method == "GET" && r.needs != auth.Nodes && r.path != api.BackupPath {
 			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "pools/{name}", "pools/db", "calendars/{name}", "calendars/cn", "receivers/{name}", "receivers/ops",
-				"{name}", "told", "{id}", run, "{task}", "main", "{$}", "", "events", "events?index=0", "cron", "cron?expr=@daily").Replace(r.path)
+				"{name}", "told", "{id}", run, "{task}", "main", "{$}", "", "events", "events?index=0", "cron", "cron?expr=@daily", "matches", "matches?grep=end").Replace(r.path)
 			succeed("GET", path, nil)
 		}
 	}

@@ -42,4 +42,4 @@ var requiredInRequests = map[string][]string{
 }
 
 // requiredParameters lists the keys of the query parameters without which the server rejects a request.
-var requiredParameters = []string{"expr", "from:heal", "namespace:pause"}
+var requiredParameters = []string{"expr", "from:heal", "grep:run", "namespace:pause"}

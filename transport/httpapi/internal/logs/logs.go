@@ -38,17 +38,10 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := a.Replayed(r.Context()); err != nil {
-		return err
-	}
-	run, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
+	id, err := a.readableRun(r)
 	if err != nil {
 		return err
 	}
-	if err := auth.CallerOf(r).MaySeeRun(a.View(r), run); err != nil {
-		return err
-	}
-	id := run.ID
 	if l.task == "" {
 		if l.task, err = onlyTask(a.viewOf(id), id); err != nil {
 			return err
@@ -67,7 +60,24 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if l.scans() {
 		w.Header().Set(api.HeaderLogSelected, "true")
 	}
-	err = a.serveFromNode(w, r, ref, l, attempt.Node)
+	return a.serveAttempt(w, r, ref, attempt, l)
+}
+
+// readableRun returns the full ID of the run that a request names, if the caller may read it.
+func (a *API) readableRun(r *http.Request) (string, error) {
+	if err := a.Replayed(r.Context()); err != nil {
+		return "", err
+	}
+	run, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
+	if err != nil {
+		return "", err
+	}
+	return run.ID, auth.CallerOf(r).MaySeeRun(a.View(r), run)
+}
+
+// serveAttempt responds with the output of an attempt that has started, from wherever it is stored.
+func (a *API) serveAttempt(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, attempt *model.Attempt, l logQuery) error {
+	err := a.serveFromNode(w, r, ref, l, attempt.Node)
 	if errors.Is(err, model.ErrNotFound) && attempt.EndedAt == 0 {
 		// This replica may not show yet that the attempt has ended without output. If the node is still adopting a call,
 		// its output appears later, so ask again after the attempt has ended.
