@@ -117,6 +117,9 @@ func TestJobLogSearch(t *testing.T) {
 		tab.Press("Enter")
 		tab.WaitText(".hits:has([aria-busy=false])", want)
 	}
+	search("timeout|refused", "Matching lines: 0")
+	search("(", "Matching lines: 0")
+	tab.Click("[name=regexp]")
 	search("timeout|refused", "Matching lines: 2")
 	expectAccessible(t, tab, t.Name())
 	tab.ClickText(".hit", "Timeout")

@@ -1,25 +1,25 @@
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useCallback, useMemo, useRef, useState } from "preact/hooks";
 import { absolute } from "../base";
 import { Icon } from "../components/Icon";
 import { bytesText } from "../components/Meter";
 import { Empty, Loading, Notice } from "../components/Page";
 import { useRows } from "../components/viewport";
 import { t } from "../i18n/i18n";
+import { param, replaceParams } from "../router";
 import { wallText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
 import { jobPage, type JobId } from "../urls";
 import { Ansi } from "./Ansi";
 import type { Row } from "./buffer";
 import { Matches } from "./Matches";
-import { indexOfPosition, indexOfRow, isSameLine, parsePosition, type LinePosition } from "./position";
+import { rowHeight, usePlace } from "./place";
+import { indexOfPosition, isSameLine, parsePosition, type LinePosition } from "./position";
 import { logAddress, LogReader, type AttemptRef } from "./reader";
 import { useReading, type Wish } from "./reading";
-import { quoted } from "./search";
+import { patternOf } from "./search";
 import { useWrapped, wrapping } from "./wrapping";
 
-/** As in run.css. */
-const rowHeight = 18;
 /** More is read when so few rows are left to scroll through. */
 const nearEdge = 100;
 
@@ -62,34 +62,18 @@ export function Log({ attempt, job, searchesJob, running, title, actions, line =
   const [leap, setLeap] = useState<Wish["leap"]>(chosen);
   const [wanted, setWanted] = useState("");
   const scroller = useRef<HTMLDivElement>(null);
-  /** What was shown last: the rows, those from which they were wrapped, and how far down. */
-  const shown = useRef({ rows: [] as Row[], unwrapped: [] as Row[], scrolled: 0 });
-  const [onLeapt] = useState(() => () => {
-    shown.current.rows = [];
-    setLeap(undefined);
-  });
   const { rows: unwrapped, extent } = reader.buffer;
   const rows = useWrapped(scroller, unwrapped);
   const chosenAt = useMemo(() => (chosen && !leap ? indexOfPosition(rows, chosen, wanted) : -1), [rows, chosen, leap, wanted]);
   const { top, bottom, first, last } = useRows(scroller, rows.length, rowHeight);
   const nearTop = following ? rows.length < nearEdge : top < nearEdge;
+  const shown = usePlace(scroller, { rows, unwrapped, chosenAt }, following);
+  const onLeapt = useCallback(() => {
+    shown.current.rows = [];
+    shown.current.chosenAt = -1;
+    setLeap(undefined);
+  }, [shown]);
   const reading = useReading(reader, { running, following, nearTop, nearBottom: bottom > rows.length - nearEdge, leap }, onLeapt);
-
-  // Now, while the rows of before are there: the last scroll may not have been reported yet.
-  if (!following && rows !== shown.current.rows) shown.current.scrolled = scroller.current?.scrollTop ?? 0;
-  useLayoutEffect(() => {
-    const [element, was] = [scroller.current, shown.current];
-    if (!element || (was.rows === rows && !following)) return;
-    // The row at the top stays there. It is not the first, which may be the rest of a line whose beginning has now come.
-    const firstAnchor = was.unwrapped === unwrapped ? 0 : Math.min(2, was.rows.length - 1);
-    const index = Math.max(Math.floor(was.scrolled / rowHeight), firstAnchor);
-    const anchor = was.rows[index];
-    const now = anchor ? indexOfRow(rows, anchor) : -1;
-    const afterLeap = Math.max(chosenAt - 3, 0) * rowHeight;
-    element.scrollTop = following ? element.scrollHeight : now < 0 ? afterLeap : was.scrolled + (now - index) * rowHeight;
-    shown.current = { rows, unwrapped, scrolled: element.scrollTop };
-    element.dispatchEvent(new Event("scroll")); // now, so that no frame is painted with the rows of before
-  }, [rows, unwrapped, following, chosenAt]);
 
   const onScroll = ({ currentTarget: element }: { currentTarget: HTMLElement }) => {
     const atEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowHeight / 2;
@@ -103,6 +87,7 @@ export function Log({ attempt, job, searchesJob, running, title, actions, line =
     setLeap(to);
   };
   const zone = zoneFor(job);
+  const regexp = param("regexp") === "true";
   const wraps = wrapping.value === "on";
   const name = `${attempt.task}/${attempt.shard} #${attempt.attempt}`;
   const dropped = extent.before === 0 && reader.buffer.ranges.some((range) => range.first > 0);
@@ -122,6 +107,15 @@ export function Log({ attempt, job, searchesJob, running, title, actions, line =
             value={wanted}
             onInput={(event) => setWanted(event.currentTarget.value)}
           />
+          <button
+            class="mono"
+            aria-pressed={regexp}
+            aria-label={t("Regular expression")}
+            title={t("Regular expression")}
+            onClick={() => replaceParams({ regexp: !regexp })}
+          >
+            .*
+          </button>
           <button aria-pressed={wraps} title={t("Wrap long lines")} onClick={() => (wrapping.value = wraps ? "off" : "on")}>
             {t("Wrap")}
           </button>
@@ -148,11 +142,13 @@ export function Log({ attempt, job, searchesJob, running, title, actions, line =
         <Notice tone="info">{t("The beginning was dropped: the task printed more than its output_limit.")}</Notice>
       )}
       {wanted && searchesJob && (
-        <a class="search-all" href={jobPage(job, "logs", { grep: quoted(wanted), ignore_case: true })}>
+        <a class="search-all" href={jobPage(job, "logs", { grep: wanted, regexp, ignore_case: true })}>
           {t("Search all runs of this job")}
         </a>
       )}
-      {wanted && <Matches attempt={attempt} text={wanted} running={running} zone={zone} onChoose={leapTo} />}
+      {wanted && (
+        <Matches attempt={attempt} grep={patternOf({ text: wanted, regexp })} running={running} zone={zone} onChoose={leapTo} />
+      )}
       <div
         class={wraps ? "lines wrapped" : "lines"}
         ref={scroller}

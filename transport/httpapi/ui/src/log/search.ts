@@ -1,10 +1,30 @@
 import { request } from "../api/client";
-import type { LogLine, LogLines } from "../api/schema";
+import type { LogLine, LogLines, LogRange } from "../api/schema";
 import { t } from "../i18n/i18n";
+import type { Params } from "../urls";
 import { logAddress, type AttemptRef } from "./reader";
 
 /** Returns a regular expression that matches exactly this text, both in the browser and in the API. */
-export const quoted = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+const quoted = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/** What a person has typed into a search field. It is plain text, unless `regexp` is set. */
+export interface Wanted {
+  text: string;
+  regexp: boolean;
+}
+
+/** The value of the API's parameter `grep`. */
+export const patternOf = ({ text, regexp }: Wanted) => (regexp ? text : quoted(text));
+
+/** The pattern for marking matches. There is none if it repeats anything, because a browser can take exponential time for that. */
+export function markingPattern({ grep, ignore_case: ignoreCase }: LineQuery): RegExp | undefined {
+  if (/[*+?{(]/.test(grep.replace(/\\./g, ""))) return undefined;
+  try {
+    return new RegExp(grep, ignoreCase ? "iu" : "u");
+  } catch {
+    return undefined; // only the server knows this syntax
+  }
+}
 
 /** The parameters of the API that select lines. `grep` is a regular expression. */
 export interface LineQuery {
@@ -22,30 +42,38 @@ export interface Matches {
   missing: string;
 }
 
-/** Finds up to `limit` lines in an attempt's output, as Client.SearchLogs does. The node that has the output searches it. */
-export async function search(attempt: AttemptRef, query: LineQuery, limit: number, signal: AbortSignal): Promise<Matches> {
-  const lines: LogLine[] = [];
-  const offsets: Record<string, number> = {};
-  /** The sizes at the start, so that the search of a running attempt ends. */
-  const ends: Record<string, number> = {};
-  for (let isFirst = true; ; isFirst = false) {
+/** The result of one request of a search. */
+type Part = LogLines & { missing?: string };
+
+/**
+ * Finds up to `limit` lines in an attempt's output, as Client.SearchLogs does. The node that has the output searches it.
+ * `begun` is the first part, if the search of the whole run has returned it.
+ */
+export async function search(
+  attempt: AttemptRef,
+  query: LineQuery,
+  limit: number,
+  signal: AbortSignal,
+  begun?: Part,
+): Promise<Matches> {
+  const read = async (offsets: Params = {}): Promise<Part> => {
     const response = await request(logAddress(attempt, { ...query, ...offsets }), { signal });
-    const { headers } = response;
+    return { ...((await response.json()) as LogLines), missing: response.headers.get("X-Rota-Log-Missing") ?? "" };
+  };
+  let part = begun ?? (await read());
+  const lines = [...part.lines];
+  /** The sizes at the start, so that the search of a running attempt ends. */
+  const ends = new Map(part.streams.map(({ stream, size }) => [stream, size]));
+  const hasMore = ({ stream, next, size }: LogRange) => stream !== "both" && next < Math.min(ends.get(stream) ?? 0, size);
+  while (lines.length <= limit && part.streams.some(hasMore)) {
+    part = await read(Object.fromEntries(part.streams.map(({ stream, next }) => [`${stream}_offset`, next])));
     // The offsets of the replicated tail are not those of the streams.
-    if (!isFirst && headers.get("X-Rota-Log-Source") === "tail") {
+    if (part.streams[0]?.stream === "both") {
       return { lines, limited: false, missing: t("The node became unreachable during the search.") };
     }
-    const part = (await response.json()) as LogLines;
     lines.push(...part.lines);
-    let more = false;
-    for (const { stream, next, size } of part.streams.filter(({ stream }) => stream !== "both")) {
-      offsets[`${stream}_offset`] = next;
-      ends[stream] ??= size;
-      more ||= next < Math.min(ends[stream], size);
-    }
-    const limited = lines.length > limit;
-    if (limited || !more) return { lines: lines.slice(0, limit), limited, missing: headers.get("X-Rota-Log-Missing") ?? "" };
   }
+  return { lines: lines.slice(0, limit), limited: lines.length > limit, missing: part.missing ?? "" };
 }
 
 /** Returns the parts of a line before, at and after the first match. It omits colors, and most of a long beginning. */

@@ -7,6 +7,7 @@ import { Time } from "../../components/Time";
 import { t } from "../../i18n/i18n";
 import { MatchText } from "../../log/MatchText";
 import { positionText } from "../../log/position";
+import { markingPattern, patternOf } from "../../log/search";
 import { numberParam, param, visit } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { parseTime, utcText } from "../../time/wallclock";
@@ -21,7 +22,8 @@ const showEvery = 200;
 
 function requestInAddress(job: JobId): Request {
   const runs = Math.min(numberParam("runs"), maxRuns) || (param("since") ? maxRuns : defaultRuns);
-  const [grep, task, stream, since] = [param("grep"), param("task"), param("stream"), param("since")];
+  const grep = patternOf({ text: param("grep"), regexp: param("regexp") === "true" });
+  const [task, stream, since] = [param("task"), param("stream"), param("since")];
   return { job, runs, grep, task, stream, since, ignore_case: param("ignore_case") === "true" };
 }
 
@@ -58,16 +60,6 @@ function useSearch(key: string, round: number): JobSearch | undefined {
     };
   }, [key, round]);
   return search;
-}
-
-/** The pattern for marking matches. There is none if it repeats anything, because a browser can take exponential time for that. */
-function markingPattern({ grep, ignore_case: ignoreCase }: Request): RegExp | undefined {
-  if (/[*+?{(]/.test(grep.replace(/\\./g, ""))) return undefined;
-  try {
-    return new RegExp(grep, ignoreCase ? "iu" : "u");
-  } catch {
-    return undefined; // only the server knows this syntax
-  }
 }
 
 const logPage = ({ run, task, shard, attempt }: Source, line?: string) => runPage(run.id, { task, shard, attempt, line });

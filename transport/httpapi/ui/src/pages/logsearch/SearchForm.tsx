@@ -6,7 +6,7 @@ import { parseDuration } from "../../time/wallclock";
 import { defaultRuns, maxRuns } from "./jobSearch";
 
 const periods = ["-1h", "-24h", "-7d", "-30d"];
-const fields = ["grep", "ignore_case", "task", "stream", "since", "runs"];
+const fields = ["grep", "regexp", "ignore_case", "task", "stream", "since", "runs"];
 
 interface SelectProps {
   name: string;
@@ -50,8 +50,8 @@ export function SearchForm({ job, onRepeat }: { job?: Job; onRepeat: () => void 
         name="grep"
         data-key="/"
         required
-        aria-label={t("Text or regular expression")}
-        placeholder={t("Text or regular expression")}
+        aria-label={t("Search the output")}
+        placeholder={t("Search the output")}
         spellcheck={false}
         autocomplete="off"
         defaultValue={param("grep")}
@@ -59,6 +59,10 @@ export function SearchForm({ job, onRepeat }: { job?: Job; onRepeat: () => void 
       <label class="check">
         <input type="checkbox" name="ignore_case" value="true" defaultChecked={param("ignore_case") === "true"} />
         {t("Ignore case")}
+      </label>
+      <label class="check">
+        <input type="checkbox" name="regexp" value="true" defaultChecked={param("regexp") === "true"} />
+        {t("Regular expression")}
       </label>
       <Select name="task" label={t("Task")} all={t("All tasks")} values={tasks} />
       <Select name="stream" label={t("Stream")} all={t("Both streams")} values={["stdout", "stderr"]} />

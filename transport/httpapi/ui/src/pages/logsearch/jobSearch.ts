@@ -1,11 +1,10 @@
 // Searches the output of a job's runs, with the rules and bounds of "rota logs JOB --grep". It begins with the newest run.
 
 import { asApiError, get } from "../../api/client";
-import type { Incomplete, LogLine, Run, RunRecordList } from "../../api/schema";
+import type { AttemptMatches, Incomplete, RunMatches, LogLine, RunRecord, RunRecordList } from "../../api/schema";
 import { millis } from "../../components/Time";
 import { search, type LineQuery } from "../../log/search";
 import { runApi, splitJob, url, type JobId } from "../../urls";
-import { hasLog, triesOf, type Try } from "../run/attempts";
 
 /** How many runs are searched without a period, and at most. */
 export const defaultRuns = 20;
@@ -14,7 +13,6 @@ export const maxRuns = 10_000;
 export const maxHits = 5000;
 /** At most this many attempts that could not be searched completely are named. */
 const maxGaps = 20;
-const parallelSearches = 4;
 const runsPerPage = 500;
 
 export interface Request extends LineQuery {
@@ -25,7 +23,7 @@ export interface Request extends LineQuery {
 
 /** An attempt whose output is searched. */
 export interface Source {
-  run: Pick<Run, "id" | "started_at">;
+  run: Pick<RunRecord, "id" | "started_at">;
   name: string;
   task: string;
   shard: number;
@@ -87,10 +85,10 @@ export class JobSearch {
   /** Resolves when the search has ended for any reason. */
   async run(): Promise<void> {
     try {
-      const ids = await this.listRuns();
-      this.result.runs = ids.length;
-      for (const id of ids) {
-        await this.searchRun(id);
+      const runs = await this.listRuns();
+      this.result.runs = runs.length;
+      for (const run of runs) {
+        await this.searchRun(run);
         this.result.searchedRuns++;
       }
       this.end("done");
@@ -99,11 +97,11 @@ export class JobSearch {
     }
   }
 
-  private async listRuns(): Promise<string[]> {
+  private async listRuns(): Promise<Source["run"][]> {
     const { namespace, name: job } = splitJob(this.request.job);
     const { runs: limit } = this.request;
     const since = millis(this.request.since);
-    const ids: string[] = [];
+    const runs: Source["run"][] = [];
     let token: string | undefined;
     do {
       const address = url("/v1/runs", {
@@ -113,65 +111,62 @@ export class JobSearch {
         page_token: token,
       });
       const { items, next_page_token: next, incomplete } = await get<RunRecordList>(address, this.abort.signal);
-      ids.push(...items.filter((run) => run.started_at && (!run.ended_at || millis(run.ended_at) >= since)).map(({ id }) => id));
+      const inPeriod = items.filter((run) => run.started_at && (!run.ended_at || millis(run.ended_at) >= since));
+      runs.push(...inPeriod.map(({ id, started_at }) => ({ id, started_at })));
       const oldest = items.at(-1);
       // The archive may have millions of older runs.
       token = oldest?.archived && millis(oldest.ended_at) < since ? undefined : next;
-      this.result.hasOlderRuns = ids.length > limit;
+      this.result.hasOlderRuns = runs.length > limit;
       this.result.incomplete = !this.result.hasOlderRuns && millis(incomplete?.complete_from) > since ? incomplete : undefined;
     } while (token && !this.result.hasOlderRuns);
-    return ids.slice(0, limit);
+    return runs.slice(0, limit);
   }
 
-  private async searchRun(id: string): Promise<void> {
-    const run = await get<Run>(runApi(id, "", { no_output: true }), this.abort.signal).catch((error: unknown) => {
-      if (asApiError(error).status !== 404) throw error; // otherwise it has just left the history
-    });
-    if (!run) return;
-    const tries = triesOf(run).filter(({ task }) => !this.request.task || task.name === this.request.task);
-    this.result.calledRun ??= tries.map(({ shard, task }) => shard?.child_run_id ?? task.child_run_id).find(Boolean);
-    const started: Promise<() => void>[] = [];
-    // Results are recorded in the order of the attempts, so that rows never move.
-    for (const one of tries.filter(hasOutput)) {
-      started.push(this.searchAttempt(run, one));
-      if (started.length === parallelSearches) (await started.shift())?.();
-      this.abort.signal.throwIfAborted();
-    }
-    for (const pending of started) (await pending)();
+  private get query(): LineQuery {
+    const { grep, ignore_case, stream, since } = this.request;
+    return { grep, ignore_case, stream, since };
+  }
+
+  private async searchRun(run: Source["run"]): Promise<void> {
+    const { result, abort } = this;
+    let token: string | undefined;
+    do {
+      const address = runApi(run.id, "/matches", { ...this.query, task: this.request.task, page_token: token });
+      const page = await get<RunMatches>(address, abort.signal).catch((error: unknown) => {
+        if (asApiError(error).status !== 404) throw error; // otherwise the run has just left the history
+      });
+      if (!page) return;
+      result.calledRun ??= page.called_run_id;
+      result.truncated += page.truncated ?? 0;
+      result.searchedAttempts += page.searched - page.attempts.length;
+      for (const found of page.attempts) await this.finishAttempt(run, found);
+      token = page.next_page_token;
+    } while (token);
+  }
+
+  /** Records the matches of an attempt, after searching what the server has left of a long output. */
+  private async finishAttempt(run: Source["run"], found: AttemptMatches): Promise<void> {
+    const { task, shard, attempt } = found;
+    const source = { run, task, shard, attempt, name: found.sharded || found.name ? `${task}/${found.name ?? shard}` : task };
+    const { lines, missing } = await search(
+      { run: run.id, task, shard, attempt },
+      this.query,
+      maxHits + 1,
+      this.abort.signal,
+      found,
+    ).catch((error: unknown) => ({ lines: found.lines, missing: asApiError(error).message }));
+    this.abort.signal.throwIfAborted();
+    this.record(source, lines, missing);
     this.abort.signal.throwIfAborted();
   }
 
-  /** Returns a function that records the result. It never rejects. */
-  private async searchAttempt({ id, started_at }: Run, { name, task, shard, attempt }: Try): Promise<() => void> {
-    const ref = { task: task.name, shard: shard?.shard ?? 0, attempt: attempt?.number ?? 0 };
-    const source = { run: { id, started_at }, name, ...ref };
-    const { grep, ignore_case, stream, since } = this.request;
-    const truncated = !!attempt?.truncated && !attempt.output_error;
-    try {
-      const found = await search({ run: id, ...ref }, { grep, ignore_case, stream, since }, maxHits + 1, this.abort.signal);
-      return () => this.record(source, found.lines, found.missing, truncated);
-    } catch (error) {
-      const { status, message } = asApiError(error);
-      const wouldRecur = [400, 401, 403].includes(status);
-      return () => (wouldRecur ? this.end("failed", message) : this.record(source, [], message, truncated));
-    }
-  }
-
-  private record(source: Source, lines: LogLine[], missing: string, truncated: boolean): void {
+  private record(source: Source, lines: LogLine[], missing: string): void {
     const { result } = this;
-    if (result.state !== "searching") return;
     result.searchedAttempts++;
-    if (truncated) result.truncated++;
     if (missing) result.gapCount++;
     if (missing && result.gaps.length < maxGaps) result.gaps = [...result.gaps, { source, why: missing }];
     const room = maxHits - result.hits.length;
     if (lines.length > 0) result.hits = [...result.hits, ...lines.slice(0, room).map((line) => ({ source, line }))];
     if (lines.length > room) this.end("limited");
   }
-}
-
-/** An attempt that only opens its run, or that could not start, has printed nothing. */
-function hasOutput(one: Try): boolean {
-  const isOpener = one.shard?.opener && one.attempt === one.shard.attempt;
-  return hasLog(one) && !isOpener && one.attempt?.outcome !== "start_failed";
 }

@@ -14,9 +14,10 @@ import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { Log } from "../../log/Log";
 import { param, params, withParams } from "../../router";
-import { jobId, runApi } from "../../urls";
+import { jobId, runApi, runPage } from "../../urls";
 import { AttemptName } from "./AttemptName";
 import { calledRunOf, findTry, hasLog, mostTelling, triesOf, type Try } from "./attempts";
+import { useKept } from "./kept";
 import { Values } from "./Values";
 
 export const maxLogs = 4;
@@ -24,11 +25,21 @@ export const maxLogs = 4;
 /** A long table pushes the logs below the edge of the window. */
 export const revealLogs = () => document.querySelector(".logs")?.scrollIntoView({ block: "nearest" });
 
-export function shownTries(tries: Try[]): Try[] {
+/** The rows that the address names. Where it leaves a choice, they are the most telling ones at this moment. */
+function bestTries(tries: Try[]): Try[] {
   const named = params("task")
     .slice(0, maxLogs)
     .flatMap((task, i) => findTry(tries, task, params("shard")[i], params("attempt")[i]) ?? []);
   return named.length > 0 ? [...new Set(named)] : [mostTelling(tries) ?? []].flat();
+}
+
+/** The rows whose logs are shown, and the row that has become more telling since its log was opened. */
+export function useShown(run: Run, tries: Try[]): { shown: Try[]; newer?: Try } {
+  const all = bestTries(tries);
+  const [best] = all;
+  const scope = JSON.stringify([run.id, run.retries, params("task"), params("shard"), params("attempt")]);
+  const kept = useKept(tries, best, scope);
+  return !kept || kept === best || all.length > 1 ? { shown: all } : { shown: [kept], newer: best };
 }
 
 /** The address that shows these. One that has no attempt yet can only be shown alone. */
@@ -58,6 +69,17 @@ interface PaneProps {
   others: Try[];
   /** Set if the pane is on the page of the calling run. */
   caller?: Caller;
+  /** A row that has become more telling since this one was opened. */
+  newer?: Try;
+}
+
+/** Offers a more telling log, which does not replace the open one by itself. */
+function NewerLog({ one, href }: { one: Try; href: string }) {
+  return (
+    <a class="button newer-log" href={href}>
+      {t("Switch to")} <AttemptName name={one.name} number={one.attempt?.number} /> <Badge state={one.state} />
+    </a>
+  );
 }
 
 /** Shows the most relevant log of a called run in place of the task that has called it, once that run has a log. */
@@ -77,12 +99,14 @@ function CalledPane({
     run: id,
     every: called && isActive(called) ? 1500 : undefined,
   }));
-  const one = run && mostTelling(triesOf(run));
+  const tries = run ? triesOf(run) : [];
+  const best = mostTelling(tries);
+  const one = useKept(tries, best, String(run?.retries));
   if (!run || !one || !(hasLog(one) || calledRunOf(one))) return <>{children}</>;
-  return <Pane key={one.key} run={run} one={one} others={others} caller={caller} />;
+  return <Pane key={one.key} run={run} one={one} others={others} caller={caller} newer={best === one ? undefined : best} />;
 }
 
-function Pane({ run, one, others, caller }: PaneProps) {
+function Pane({ run, one, others, caller, newer }: PaneProps) {
   const { task, shard, attempt, state } = one;
   const name = caller ? `${caller.name} › ${one.name}` : one.name;
   const title = (
@@ -92,17 +116,22 @@ function Pane({ run, one, others, caller }: PaneProps) {
       {caller && <RunLink id={run.id} />}
     </>
   );
-  const close = others.length > 0 && (
-    <a class="button icon-button" href={showing(others)} aria-label={t("Close")} title={t("Close")}>
-      <Icon name="cross" />
-    </a>
+  const actions = (
+    <>
+      {newer && <NewerLog one={newer} href={caller ? runPage(run.id) : showing([newer])} />}
+      {others.length > 0 && (
+        <a class="button icon-button" href={showing(others)} aria-label={t("Close")} title={t("Close")}>
+          <Icon name="cross" />
+        </a>
+      )}
+    </>
   );
   const called = calledRunOf(one);
   // The values change only together with these, so they need no polling.
   const values = caller?.values ?? <Values key={`${task.state} ${called ?? ""}`} run={run} one={one} />;
   if (!shard || !attempt || !hasLog(one)) {
     const card = (
-      <Card title={title} actions={close}>
+      <Card title={title} actions={actions}>
         {values}
         <Empty>
           <p>
@@ -137,7 +166,7 @@ function Pane({ run, one, others, caller }: PaneProps) {
       searchesJob={hasJobPage(run)}
       running={!attempt.outcome}
       title={title}
-      actions={close}
+      actions={actions}
       line={line}
     >
       {values}
@@ -159,11 +188,20 @@ function Call({ one: { name, attempt } }: { one: Try }) {
   );
 }
 
-export function Logs({ run, shown }: { run: Run; shown: Try[] }) {
+/** Keeps the logs in sight while parts of the page above them are still loading, until the person takes over. */
+function holdLogsInSight(): () => void {
+  const done = new AbortController();
+  const observer = new MutationObserver(revealLogs);
+  observer.observe(document.querySelector("main") ?? document, { childList: true, subtree: true });
+  done.signal.addEventListener("abort", () => observer.disconnect());
+  for (const input of ["wheel", "pointerdown", "keydown"]) addEventListener(input, () => done.abort(), { signal: done.signal });
+  revealLogs();
+  return () => done.abort();
+}
+
+export function Logs({ run, shown, newer }: { run: Run; shown: Try[]; newer?: Try }) {
   const line = param("line");
-  useEffect(() => {
-    if (line) revealLogs();
-  }, [line]);
+  useEffect(() => (line ? holdLogsInSight() : undefined), [line]);
   return (
     <>
       {shown.map((one) => (
@@ -171,7 +209,7 @@ export function Logs({ run, shown }: { run: Run; shown: Try[] }) {
       ))}
       <div class="logs">
         {shown.map((one) => (
-          <Pane key={one.key} run={run} one={one} others={shown.filter((other) => other !== one)} />
+          <Pane key={one.key} run={run} one={one} others={shown.filter((other) => other !== one)} newer={newer} />
         ))}
       </div>
     </>

@@ -22,7 +22,7 @@ import { RunState, sideRunText } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptList } from "./AttemptList";
 import { isLarge } from "./choose";
-import { hasJobPage, Logs, shownTries } from "./Logs";
+import { hasJobPage, Logs, useShown } from "./Logs";
 import { retryRun, retryTask, updateRun } from "./retries";
 import { Summary } from "./Summary";
 import { selectionText, waitingShard, Waits } from "./Waits";
@@ -124,7 +124,7 @@ function Marks({ run }: { run: ApiRun }) {
 
 function Details({ run }: { run: ApiRun }) {
   const tries = useMemo(() => triesOf(run), [run]);
-  const shown = shownTries(tries);
+  const { shown, newer } = useShown(run, tries);
   const view = param("view") === "graph" ? "graph" : "attempts";
   const views = [
     ["attempts", t("Attempts")],
@@ -163,7 +163,7 @@ function Details({ run }: { run: ApiRun }) {
           <AttemptList run={run} tries={tries} shown={shown} />
         )}
       </Card>
-      <Logs run={run} shown={shown} />
+      <Logs run={run} shown={shown} newer={newer} />
     </>
   );
 }
