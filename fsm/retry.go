@@ -180,7 +180,8 @@ func reactivate(c *change, r *model.Run, at model.Time) {
 	stats := c.statsFor(r.JobKey())
 	dropRunOf(stats, r)
 	c.putStats(stats)
-	r.Bytes, r.Failure, r.ErrorLine, r.CancelledBy, r.Blocked, r.Cleanup = 0, nil, "", "", false, ""
+	r.Bytes, r.CancelledBy, r.Blocked, r.Cleanup = 0, "", false, ""
+	r.ClearFailure()
 	adoptTime(c, r)
 	keepResult(c, r)
 }

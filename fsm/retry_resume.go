@@ -197,8 +197,9 @@ func resumeRun(c *change, run *model.Run, old *model.RunTask, wasOpened bool, ar
 // succeedLate turns a failed run into a success.
 func succeedLate(c *change, run *model.Run, at model.Time) {
 	r := *run
-	r.State, r.Failure, r.TimedOut, r.Cancelling, r.Reason, r.Cleanup, r.EndedAt = model.RunSucceeded, nil, false, false, "", "", 0
-	r.ErrorLine, r.SkippedLoad = "", skippedLoad(c, &r)
+	r.State, r.TimedOut, r.Cancelling, r.Reason, r.Cleanup, r.EndedAt = model.RunSucceeded, false, false, "", "", 0
+	r.ClearFailure()
+	r.SkippedLoad = skippedLoad(c, &r)
 	for t := range c.Tasks(r.ID) {
 		r.EndedAt = max(r.EndedAt, t.EndedAt)
 	}

@@ -225,13 +225,40 @@ func (v *View) causeOfSilence(run *model.Run) *model.Cause {
 
 // explainFailure records in an ended run why it did not succeed.
 func explainFailure(c *change, r *model.Run) {
-	r.Failure, r.ErrorLine = causeOfFailure(c, r), ""
+	r.ClearFailure()
+	r.Failure = causeOfFailure(c, r)
 	if r.State != model.RunFailed || r.Failure == nil {
 		return
 	}
 	if s := c.Culprit(r); s != nil && s.Task == r.Failure.Task {
 		r.ErrorLine = s.LastAttempt().ErrorLine
 	}
+	if c.supports(model.FeatureOtherFailures) {
+		explainOtherFailures(c, r)
+	}
+}
+
+// explainOtherFailures records the failed tasks that the run's failure does not name.
+func explainOtherFailures(c *change, r *model.Run) {
+	for t := range c.Tasks(r.ID) {
+		if t.State != model.TaskFailed || t.Name == r.Failure.Task {
+			continue
+		}
+		if len(r.OtherFailures) == model.MaxOtherFailures {
+			r.OmittedFailures++
+			continue
+		}
+		other := model.TaskFailure{Failure: causeOfTask(t)}
+		if s := c.firstShard(t, model.ShardFailed); s != nil {
+			other = model.TaskFailure{Failure: c.causeOfShard(s).Bounded(), ErrorLine: s.LastAttempt().ErrorLine}
+		}
+		r.OtherFailures = append(r.OtherFailures, other)
+	}
+}
+
+// causeOfTask returns why a task has ended without a failed shard.
+func causeOfTask(t *model.RunTask) *model.Cause {
+	return (&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))}).Bounded()
 }
 
 // causeOfFailure returns why a run that has ended did not succeed; nil if it did.
@@ -261,7 +288,7 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	}
 	for t := range c.Tasks(r.ID) {
 		if t.State == model.TaskFailed || t.State == model.TaskCancelled {
-			return (&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))}).Bounded()
+			return causeOfTask(t)
 		}
 	}
 	return nil

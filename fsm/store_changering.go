@@ -138,6 +138,9 @@ func ringBytes(row any) int {
 	case *model.Run:
 		texts = row.Params
 		n += len(row.Reason) + len(row.Cause.String()) + len(row.Failure.String()) + item*(len(row.Condition)+len(row.WaitsFor)+len(row.Nodes))
+		for _, other := range row.OtherFailures {
+			n += item + len(other.Failure.String()) + len(other.ErrorLine)
+		}
 	case *model.Fire:
 		n += len(row.Cause.String()) + len(row.Failure.String())
 	case *model.Node:

@@ -102,7 +102,7 @@ type RunQuery struct {
 	Node string
 	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
 	Reason string
-	// FailureGroup selects the failed runs for which [FailureGroup] returns this ID, or all of them if it is AnyFailure.
+	// FailureGroup selects the failed runs with a failure for which [GroupOfFailure] returns this ID, or all of them if it is AnyFailure.
 	FailureGroup string
 	// StartedBy is who or what has started the run. It need not say that a name is unverified.
 	StartedBy string
@@ -129,7 +129,7 @@ func (q *RunQuery) matches(r Run, node uint64) bool {
 		(len(q.Triggers) == 0 || slices.Contains(q.Triggers, r.Trigger())) &&
 		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
 		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
-		(q.FailureGroup == "" || r.Row.IsFailure() && (q.FailureGroup == AnyFailure || FailureGroup(r.Row) == q.FailureGroup)) &&
+		(q.FailureGroup == "" || r.Row.IsFailure() && (q.FailureGroup == AnyFailure || isInFailureGroup(r.Row, q.FailureGroup))) &&
 		(q.StartedBy == "" && len(q.Params) == 0 && q.Only == nil || q.wasRequestedAs(r.Row)) &&
 		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
 }
@@ -145,7 +145,7 @@ func (q *RunQuery) wasRequestedAs(r *model.Run) bool {
 
 func (q *RunQuery) explains(r *model.Run) bool {
 	has := func(c *model.Cause) bool { return c.Is(q.Reason) || strings.Contains(c.String(), q.Reason) }
-	return has(r.Cause) || has(r.Failure) || strings.Contains(r.Reason, q.Reason)
+	return has(r.Cause) || slices.ContainsFunc(r.Failures(), func(f model.TaskFailure) bool { return has(f.Failure) }) || strings.Contains(r.Reason, q.Reason)
 }
 
 // Runs yields the chosen entries state by state, of each the newest first. Delayed runs come last.

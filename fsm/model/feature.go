@@ -470,6 +470,8 @@ const (
 	FeatureApprovers Feature = 11
 	// FeatureRunners allows the role runner, and groups in a token.
 	FeatureRunners Feature = 11
+	// FeatureOtherFailures records in a failed run why its other failed tasks have failed.
+	FeatureOtherFailures Feature = 11
 	// FeatureTaskDefaults allows timeout and env in the defaults of a namespace.
 	FeatureTaskDefaults Feature = 11
 	// FeatureAllNodesAtOnce lets a per_node task have more than MaxLiveShards live shards.

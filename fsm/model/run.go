@@ -243,6 +243,10 @@ type Run struct {
 	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
 	// ErrorLine is the error_line of the attempt that has made the run fail.
 	ErrorLine string `codec:"el,omitempty" json:"error_line,omitempty"`
+	// OtherFailures describes up to seven other tasks that have failed in a failed run.
+	OtherFailures []TaskFailure `codec:"ofs,omitempty" json:"other_failures,omitempty"`
+	// OmittedFailures is the number of failed tasks beyond those.
+	OmittedFailures int `codec:"omf,omitempty" json:"omitted_failures,omitempty"`
 	// Selection is set if a person has limited the run, or the run that called it, to some nodes.
 	Selection *RunSelection `codec:"sel,omitempty" json:"selection,omitempty"`
 	// Side is true if a person gave the run other params or nodes than the job uses when it starts by itself, or if such a run has

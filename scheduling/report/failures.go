@@ -43,30 +43,41 @@ func (s *State) countFailed(jobs model.Selector, r model.Range) (n int) {
 func (s *State) Failures(jobs model.Selector, r model.Range) api.Failures {
 	q := failedIn(jobs, r)
 	page := s.RunPage(q, s.Catalog().NewestRuns(q, maxFailures+1), maxFailures)
-	byCause := map[string][]*model.Run{}
+	byCause := map[string][]failure{}
 	for _, run := range page.Items {
-		id := catalog.FailureGroup(run)
-		byCause[id] = append(byCause[id], run)
+		for _, f := range run.Failures() {
+			id := catalog.GroupOfFailure(run, f)
+			if group := byCause[id]; len(group) == 0 || group[len(group)-1].run != run { // a run counts once in a group
+				byCause[id] = append(group, failure{f, run})
+			}
+		}
 	}
 	groups := make([]api.FailureGroup, 0, len(byCause))
-	for id, runs := range byCause {
-		groups = append(groups, s.failureGroup(id, runs))
+	for id, failures := range byCause {
+		groups = append(groups, s.failureGroup(id, failures))
 	}
 	slices.SortFunc(groups, compareFailureGroups)
 	return api.Failures{Range: r, Runs: len(page.Items), Groups: groups, Truncated: page.Next != nil, Incomplete: page.Incomplete}
 }
 
-// failureGroup describes the runs that have one cause. It reorders them.
-func (s *State) failureGroup(id string, runs []*model.Run) api.FailureGroup {
-	slices.SortStableFunc(runs, func(a, b *model.Run) int { return cmp.Compare(b.EndedAt, a.EndedAt) })
-	latest := runs[0]
+// failure is one of the failures of a run.
+type failure struct {
+	model.TaskFailure
+	run *model.Run
+}
+
+// failureGroup describes the failures that have one cause. It reorders them.
+func (s *State) failureGroup(id string, failures []failure) api.FailureGroup {
+	slices.SortStableFunc(failures, func(a, b failure) int { return cmp.Compare(b.run.EndedAt, a.run.EndedAt) })
+	latest := failures[0]
 	group := api.FailureGroup{
-		ID: id, Runs: len(runs), FirstAt: runs[len(runs)-1].EndedAt, LastAt: latest.EndedAt, ErrorLine: latest.ErrorLine, Failure: latest.Failure,
-		RetryCancelled: latest.State == model.RunCancelled,
+		ID: id, Runs: len(failures), FirstAt: failures[len(failures)-1].run.EndedAt, LastAt: latest.run.EndedAt,
+		ErrorLine: latest.ErrorLine, Failure: latest.Failure, RetryCancelled: latest.run.State == model.RunCancelled,
 	}
-	slices.SortStableFunc(runs, func(a, b *model.Run) int { return catalog.CompareKeys(a.JobKey(), b.JobKey()) })
-	for i, run := range runs {
-		if i == 0 || run.JobKey() != runs[i-1].JobKey() {
+	slices.SortStableFunc(failures, func(a, b failure) int { return catalog.CompareKeys(a.run.JobKey(), b.run.JobKey()) })
+	for i, f := range failures {
+		run := f.run
+		if i == 0 || run.JobKey() != failures[i-1].run.JobKey() {
 			group.Jobs = append(group.Jobs, api.FailedJob{Namespace: run.Namespace, Job: run.Job})
 		}
 		job := &group.Jobs[len(group.Jobs)-1]
@@ -74,6 +85,7 @@ func (s *State) failureGroup(id string, runs []*model.Run) api.FailureGroup {
 		isCurrent := !job.Failing && s.isCurrentFailure(run)
 		if isCurrent || job.RunID == "" {
 			job.Failing, job.RunID, job.EndedAt, job.Archived = isCurrent, run.ID, run.EndedAt, run.Archived
+			job.TaskFailure = f.TaskFailure
 		}
 	}
 	return group

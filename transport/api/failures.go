@@ -10,7 +10,7 @@ import (
 type Failures struct {
 	// Range holds the times at which the runs have ended.
 	model.Range
-	// Runs is the number of failed runs in all groups.
+	// Runs is the number of failed runs. A run whose tasks have failed with different causes is in several groups.
 	Runs int `json:"runs"`
 	// Groups lists the causes. Those with jobs that are still failing come first, and then those with the most jobs.
 	Groups []FailureGroup `json:"groups"`
@@ -55,6 +55,8 @@ type FailedJob struct {
 	RunID string `json:"run_id"`
 	// EndedAt is the time at which that run ended.
 	EndedAt model.Time `json:"ended_at"`
+	// TaskFailure is the failure of that run that belongs to the group.
+	model.TaskFailure
 	// Archived is true if that run is archived, and so cannot be retried.
 	Archived bool `json:"archived,omitempty"`
 }

@@ -38,7 +38,8 @@ func (c *Client) Runs(ctx context.Context, filter RunFilter, page Page, opt Read
 // RunQuery selects the runs to find. Fields with zero values are ignored.
 type RunQuery struct {
 	Selection
-	// Period restricts the time that By selects: scheduled (the default), started or ended.
+	// Period restricts the time that By selects: scheduled, started or ended. The default is ended if only failed runs are
+	// selected, and otherwise scheduled.
 	Period
 	By               string
 	States, Triggers []string

@@ -108,7 +108,8 @@ func (pl *Planner) runChanged(before, after *model.Run) {
 	// Every task that starts or ends changes its run. That must not wake thousands of other shards.
 	onlyProgress := equalExcept(before, after, func(r *model.Run) {
 		r.ModifyIndex, r.TasksDone, r.TasksFailed, r.Bytes, r.RemovedAttempts, r.RetryWait = 0, 0, 0, 0, 0, 0
-		r.Nodes, r.Cause, r.Failure, r.ErrorLine = nil, nil, nil, ""
+		r.Nodes, r.Cause = nil, nil
+		r.ClearFailure()
 	})
 	if !onlyProgress {
 		pl.ring(about)

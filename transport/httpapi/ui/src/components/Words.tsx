@@ -1,6 +1,6 @@
 // Sentences and causes from the API. Their times are in UTC, and are shown in the chosen zone.
 
-import type { Cause } from "../api/schema";
+import type { Cause, TaskFailure } from "../api/schema";
 import { chineseData, t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
@@ -69,6 +69,8 @@ interface Outcome {
   reason?: string;
   error_line?: string;
   tasks_total?: number;
+  other_failures?: TaskFailure[];
+  omitted_failures?: number;
 }
 
 /** A line of a task's output, which is never translated. Its tooltip adds the cause of the failure. */
@@ -83,8 +85,35 @@ function ErrorLine({ of: { failure, error_line: line, tasks_total: tasks = 0 }, 
 
 /** Why a run failed, was skipped or waits. The cause of one that has started is why it was late, and says so. */
 export function OutcomeCause({ of, job }: { of: Outcome; job: JobId }) {
-  const { failure, cause, started_at: started, reason } = of;
+  const { failure, cause, started_at: started, reason, other_failures: others } = of;
+  if (others) {
+    return (
+      <>
+        <span class="tag">{t("{n} failed tasks", { n: 1 + others.length + (of.omitted_failures ?? 0) })}</span>{" "}
+        {[{ failure, error_line: of.error_line }, ...others].map((one, i) => (
+          <span key={i}>
+            {i > 0 && "; "}
+            <OutcomeCause of={{ ...one, tasks_total: of.tasks_total }} job={job} />
+          </span>
+        ))}
+      </>
+    );
+  }
   if (of.error_line && failure?.kind === "exit") return <ErrorLine of={of} job={job} />;
   if (!failure && cause && started) return <Words cause={cause} job={job} frame={startedLate} />;
   return <Words cause={failure ?? cause} text={reason} job={job} />;
+}
+
+/** The failed tasks of a run that its own failure does not name, each in a paragraph. */
+export function OtherFailures({ of: { other_failures: others = [], omitted_failures: omitted }, job }: { of: Outcome; job: JobId }) {
+  return (
+    <>
+      {others.map(({ failure, error_line: line }) => (
+        <p key={failure?.task}>
+          <Words cause={failure} job={job} /> {line && <code class="error-line">{line}</code>}
+        </p>
+      ))}
+      {omitted && <p>{t("and {n} more", { n: omitted })}</p>}
+    </>
+  );
 }

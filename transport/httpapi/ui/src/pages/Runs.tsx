@@ -111,6 +111,8 @@ export function Runs() {
   const filter = {
     ...jobFilter(),
     ...Object.fromEntries(filterParams.map((name) => [name, param(name)])),
+    // As on the Failures page, cancelling a retry does not undo the failure.
+    ...(param("state") === "failed" && { state: "", failure_group: param("failure_group") || "any" }),
   };
   const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
   const selection = useSelection(runs, runs.address, (run) => run.id);

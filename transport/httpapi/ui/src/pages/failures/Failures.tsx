@@ -11,11 +11,10 @@ import { Await, Card, Empty, Notice, Page } from "../../components/Page";
 import { RangeFilter } from "../../components/RangeFilter";
 import type { Column } from "../../components/Table";
 import { Time } from "../../components/Time";
-import { OutcomeCause, Words } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { navigate, numberParam, param, params, withParams } from "../../router";
-import { jobId, url, type Params } from "../../urls";
-import { FailedJobs, runOf } from "./FailedJobs";
+import { url, type Params } from "../../urls";
+import { FailedJobs, runOf, SharedCause } from "./FailedJobs";
 
 const defaultPeriod = "-24h";
 /** A group shows this many jobs until it is opened. */
@@ -52,14 +51,12 @@ const jobColumns = (report: Report, group: FailureGroup): Column<FailedJob>[] =>
 
 function Group({ report, group }: { report: Report; group: FailureGroup }) {
   const { id, jobs, failure } = group;
-  const job = jobs.map(jobId)[0] ?? "";
   const open = param("open") === id;
   const failing = jobs.filter(({ failing }) => failing).map(runOf);
   const retryAll = failing.length > 1 && <ActionButton action={{ ...retry(failing), verb: t("Retry all failing jobs") }} />;
-  const cause = failure ? <OutcomeCause of={group} job={job} /> : t("No cause was recorded");
   return (
     <Card
-      title={group.retry_cancelled ? t("The run failed, and its retry was cancelled") : cause}
+      title={group.retry_cancelled ? t("The run failed, and its retry was cancelled") : <SharedCause jobs={jobs} />}
       actions={retryAll}
       class="failure"
     >
@@ -73,11 +70,8 @@ function Group({ report, group }: { report: Report; group: FailureGroup }) {
             <Time at={group.first_at} /> – <Time at={group.last_at} />
           </span>
         )}
-        {failure?.kind === "exit" ? (
-          group.error_line && <Words cause={failure} job={job} />
-        ) : (
-          <span class="error-line">{group.error_line}</span>
-        )}
+        {!!failure?.exit_code && group.error_line && <span>{t("exit code {code}", { code: String(failure.exit_code) })}</span>}
+        {failure?.kind !== "exit" && jobs.length === 1 && <span class="error-line">{jobs[0]?.error_line}</span>}
       </p>
       <FailedJobs jobs={open ? jobs : jobs.slice(0, fewJobs)} more={jobColumns(report, group)} />
       {jobs.length > fewJobs && (

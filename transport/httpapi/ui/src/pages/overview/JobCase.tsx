@@ -11,10 +11,10 @@ import { Badge } from "../../components/Badge";
 import { JobLink } from "../../components/Links";
 import { Await } from "../../components/Page";
 import { Time } from "../../components/Time";
-import { OutcomeCause, Words } from "../../components/Words";
+import { OtherFailures, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { jobApi, jobId, ledgerPage, runApi, runPage } from "../../urls";
-import { FailedJobs } from "../failures/FailedJobs";
+import { FailedJobs, SharedCause } from "../failures/FailedJobs";
 import { JobState, silenceText } from "../Jobs";
 
 // eslint-disable-next-line no-control-regex -- colours begin with an escape
@@ -48,6 +48,7 @@ function Failing({ job, run }: { job: Job; run: RunRecord }) {
       <p class={run.error_line ? "muted" : "cause"}>
         <Words cause={run.failure} text={run.reason} job={id} />
       </p>
+      <OtherFailures of={run} job={id} />
       <p class="muted spaced">
         <span>
           {t("Since")} <Time at={job.stats?.failing_since} job={id} />
@@ -125,7 +126,6 @@ export function JobCase({ job, explain }: { job: Job; explain: boolean }) {
 export function SharedCase({ jobs, isPartial }: { jobs: Job[]; isPartial: boolean }) {
   const [open, setOpen] = useState(false);
   const runs = jobs.flatMap((job) => failedRunOf(job) ?? []).sort((a, b) => jobId(a).localeCompare(jobId(b)));
-  const [first] = runs;
   const n = jobs.length;
   return (
     <li class="case" data-row>
@@ -142,7 +142,7 @@ export function SharedCase({ jobs, isPartial }: { jobs: Job[]; isPartial: boolea
           <ActionButton action={{ ...pause(jobs), verb: t("Pause all") }} />
         </div>
       </div>
-      <p class="cause">{first && <OutcomeCause of={{ ...first, tasks_total: 1 }} job={jobId(first)} />}</p>
+      <p class="cause"><SharedCause jobs={runs} /></p>
       {open && <FailedJobs jobs={runs.map((run) => ({ ...run, run_id: run.id }))} />}
     </li>
   );

@@ -11,7 +11,7 @@ import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page"
 import { dueOf, RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
 import { Time } from "../../components/Time";
-import { actorText, OutcomeCause, startedLate, starterText, Words } from "../../components/Words";
+import { actorText, OtherFailures, OutcomeCause, startedLate, starterText, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
@@ -101,6 +101,7 @@ function Trouble({ run }: { run: ApiRun }) {
         </summary>
         <Explanation why={why} job={jobId(run)} />
       </details>
+      <OtherFailures of={run} job={jobId(run)} />
     </Notice>
   );
 }
