@@ -40,15 +40,44 @@ func Large(tb testing.TB, size Size, now model.Time) *fsm.Store {
 	for i := range size.Jobs {
 		s.job(i, size, model.At(now.Time().Truncate(time.Minute).Add(time.Duration(31+i%1400)*time.Minute)))
 	}
+	return s.restore(tb)
+}
+
+// Failed returns a state with one job that has no schedule, and with a failed run for each range. The run was due and
+// started at the beginning of its range, and ended at its end. The ranges must be in order.
+func Failed(tb testing.TB, name string, runs ...model.Range) *fsm.Store {
+	tb.Helper()
+	const ns = model.DefaultNamespace
+	var s snapshot
+	s.put(map[string]int{"v": 1, "i": len(runs) + 1})
+	s.row(tableSettings, &model.Settings{Format: model.Format})
+	spec, created := Spec(name), runs[0].From.Add(-model.Day)
+	version := &model.JobVersion{Namespace: ns, Name: name, Version: 1, CreatedAt: created}
+	version.SetSpec(&spec)
+	s.row(tableVersions, version)
+	s.row(tableJobs, &model.Job{Namespace: ns, Name: name, Version: 1, CreatedAt: created, UpdatedAt: created})
+	for i, r := range runs {
+		f := outcome(name, r.From, failedDraw)
+		f.EndedAt = r.To
+		s.row(tableFires, f)
+		s.run(f, uint64(i+1), "n1")
+	}
+	s.row(tableStats, &model.JobStats{Namespace: ns, Job: name, Fires: len(runs), Runs: len(runs), LastEndedAt: runs[len(runs)-1].To})
+	return s.restore(tb)
+}
+
+type snapshot struct{ bytes.Buffer }
+
+// restore ends the snapshot, and returns a store that has read it.
+func (s *snapshot) restore(tb testing.TB) *fsm.Store {
+	tb.Helper()
 	s.WriteByte(0)
 	store := fsm.NewStore(func(err error) { tb.Error(err) })
-	if err := store.Restore(io.NopCloser(&s)); err != nil {
+	if err := store.Restore(io.NopCloser(s)); err != nil {
 		tb.Fatal(err)
 	}
 	return store
 }
-
-type snapshot struct{ bytes.Buffer }
 
 func (s *snapshot) put(v any) {
 	b := model.Marshal(v)
@@ -107,6 +136,9 @@ func (s *snapshot) run(f *model.Fire, index uint64, node string) {
 	})
 }
 
+// failedDraw is the draw, modulo 50, for which outcome returns a failure.
+const failedDraw = 25
+
 func outcome(job string, at model.Time, draw int) *model.Fire {
 	f := &model.Fire{Namespace: model.DefaultNamespace, Job: job, ScheduledAt: at, Version: 1}
 	if draw%50 == 0 {
@@ -114,7 +146,7 @@ func outcome(job string, at model.Time, draw int) *model.Fire {
 		return f
 	}
 	f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = model.OutcomeRan, fsm.FireRunID(f.JobKey(), 1, at), model.RunSucceeded, at+3e6, at+5e9
-	if draw%50 == 25 {
+	if draw%50 == failedDraw {
 		f.Result, f.Failure = model.RunFailed, &model.Cause{Kind: model.CauseExit, Text: "task main on n1: exit code 1", Task: "main", Node: "n1", ExitCode: 1}
 	}
 	return f

@@ -63,6 +63,7 @@ type ClockShift struct {
 	// Affected is true if a cron expression of the job matches a local time that is skipped or repeated.
 	Affected bool `json:"affected"`
 	// Times lists the first twelve scheduled times, including jitter, that result from the affected local times: the
-	// replacement time for a gap, or the times in both passes of a fold.
+	// replacement time for a gap, or the times in both passes of a fold. It omits the times that a blackout or a calendar
+	// skips.
 	Times []time.Time `json:"times"`
 }

@@ -17,7 +17,7 @@ import (
 
 // WhyJob explains how a job stands: what keeps it from running, or else its latest time or run.
 func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
-	e := s.explanationOf(j, asker)
+	e := s.withLastRecord(j).explanationOf(j, asker)
 	e.leaderless()
 	e.explainJob()
 	e.problems()
@@ -38,6 +38,19 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 		e.watched()
 	}
 	return e.finish()
+}
+
+// withLastRecord returns a state that has a job's latest outcome or run, if only the archive has any. That is so for a
+// job that was deleted and restored.
+func (s *State) withLastRecord(j *catalog.Job) *State {
+	if len(s.latest(j, 1)) > 0 {
+		return s
+	}
+	archived := s.withLatest(j, 1)
+	for _, last := range archived.latest(j, 1) {
+		return s.WithRun(archived.show(last).RunID).withLatest(j, 1) // withLatest alone omits the run's attempts
+	}
+	return s
 }
 
 // stillFailing explains why a job counts as failing although the run that is explained has succeeded.

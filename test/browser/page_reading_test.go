@@ -157,6 +157,11 @@ func testLogOfALostNode(t *testing.T, s *site) {
 	tab := s.tab(t, "/ui/runs/"+run).Within(time.Minute)
 	tab.WaitText(".lines", "before the loss")
 
+	nodes := s.tab(t, "/ui/nodes").Within(time.Minute)
+	tripsOfHolder := fmt.Sprintf(`[...document.querySelectorAll(".round-trips tbody tr")].find(row => row.cells[0].textContent == %q)
+		?.querySelectorAll("[data-shade]").length`, holder.Name)
+	nodes.WaitFor("the node has round trips", tripsOfHolder+" > 0")
+
 	holder.Kill()
 	explanation := "only node " + holder.Name + " has it"
 	tab.WaitText(".log .notice", explanation)
@@ -164,6 +169,7 @@ func testLogOfALostNode(t *testing.T, s *site) {
 	later := s.tab(t, "/ui/runs/"+run).Within(time.Minute)
 	later.WaitText(".log .notice", explanation)
 	expectEval(t, later, `document.querySelector(".lines").textContent`, "") // it does not claim that there is no output
+	nodes.WaitFor("the lost node has no round trips", tripsOfHolder+" === 0")
 
 	writeFile(t, gate, nil)
 	holder.Start()

@@ -348,7 +348,7 @@ type Version struct {
 type NodeStatus struct {
 	// Status is the new status. Statuses that only the cluster assigns, such as suspect and down, are refused.
 	Status model.NodeStatus `json:"status"`
-	// By is the name to record as the author of the change. Defaults to "operator".
+	// By is the name to record as the author of the change. Defaults to the name of the caller.
 	By string `json:"by,omitempty"`
 	// Deadline is the time for which attempts may continue on the node before they are stopped and started elsewhere. By
 	// default, they run until they end.
@@ -359,7 +359,7 @@ type NodeStatus struct {
 
 // RemoveNode is the optional body of a request to remove a node.
 type RemoveNode struct {
-	// By is the name to record as the author of the change. Defaults to "operator".
+	// By is the name to record as the author of the change. Defaults to the name of the caller.
 	By string `json:"by,omitempty"`
 	// Force removes a server even if it may hold the only copy of some archived runs.
 	Force bool `json:"force,omitempty"`
@@ -367,7 +367,7 @@ type RemoveNode struct {
 
 // ConfirmDead is the optional body of a request to confirm that a node's machine is off.
 type ConfirmDead struct {
-	// By is the name of the person who checked the machine. Defaults to "operator".
+	// By is the name of the person who checked the machine. Defaults to the name of the caller.
 	By string `json:"by,omitempty"`
 }
 
@@ -421,7 +421,7 @@ type RTT struct {
 	// Nodes lists the names of the nodes, in the order of the rows and columns of rtt_ms.
 	Nodes []string `json:"nodes"`
 	// Milliseconds is a matrix of round-trip times in milliseconds, with a row and a column for each node. An entry is
-	// null if it is not known yet.
+	// null if it is not known yet, or if one of the nodes does not respond.
 	Milliseconds [][]*float64 `json:"rtt_ms"`
 	// Regions lists the round-trip times between regions.
 	Regions []RegionRTT `json:"regions"`

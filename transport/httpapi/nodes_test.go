@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 // TestNodeStatusNow: what is out of reach shows so at once, and what was said of
@@ -49,7 +48,7 @@ func TestDrainRequests(t *testing.T) {
 	w.node(1)
 	for body, want := range map[string]model.Node{
 		`{"status":"draining","by":"ann@ops"}`:           {Status: model.NodeDraining, StatusSetBy: "ann@ops"},
-		`{"status":"draining","deadline":"10m"}`:         {Status: model.NodeDraining, StatusSetBy: decode.DefaultBy, EvictAt: start.Add(model.Duration(10 * time.Minute))},
+		`{"status":"draining","deadline":"10m"}`:         {Status: model.NodeDraining, StatusSetBy: model.ActorAnonymous, EvictAt: start.Add(model.Duration(10 * time.Minute))},
 		`{"status":"maintenance","by":"x","force":true}`: {Status: model.NodeMaintenance, StatusSetBy: "x", EvictAt: start},
 		`{"status":"ready","by":"ann@ops"}`:              {Status: model.NodeReady, StatusSetBy: "ann@ops"},
 	} {
@@ -101,5 +100,17 @@ func TestAPageOfNodesBuildsOnlyItsRows(t *testing.T) {
 	}
 	if few, many := allocations(10), allocations(500); many > few+250 {
 		t.Errorf("%.0f allocations among 500 nodes, %.0f among 10", many, few)
+	}
+}
+
+func TestStatusIsCreditedToTheCaller(t *testing.T) {
+	w, _ := secured(t)
+	w.node(2)
+	for token, want := range map[string]string{"ann": "ann", model.ByAutoscaler: "token " + model.ByAutoscaler} {
+		w.token(model.Token{Name: token, Role: model.RoleAdmin})
+		node := answer[api.Node](t, w.as(token, "PUT", "/v1/nodes/n2/status", `{"status":"draining"}`), 200)
+		if node.StatusSetBy != want {
+			t.Errorf("the drain by token %s is credited to %q", token, node.StatusSetBy)
+		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 // TestRemoveNode: only a node that is gone is removed, again as often as one likes.
@@ -27,7 +26,7 @@ func TestRemoveNode(t *testing.T) {
 			t.Errorf("the refusal does not say what to do: %s", rec.Body)
 		}
 	}
-	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft || n.StatusSetBy != decode.DefaultBy {
+	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft || n.StatusSetBy != model.ActorAnonymous {
 		t.Errorf("n3 is %s, set by %s", n.Status, n.StatusSetBy)
 	}
 	if n := w.store.Read().Node("id-1"); n.Status != model.NodeReady {

@@ -16,7 +16,6 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -317,7 +316,7 @@ func TestNodeStatus(t *testing.T) {
 	w.node(1)
 	for _, name := range []string{"n1", "id-1"} {
 		got := answer[api.Node](t, w.call("PUT", "/v1/nodes/"+name+"/status", api.NodeStatus{Status: model.NodeDraining}), 200)
-		if got.Status != model.NodeDraining || got.StatusSetBy != decode.DefaultBy || got.StatusSetAt != start {
+		if got.Status != model.NodeDraining || got.StatusSetBy != model.ActorAnonymous || got.StatusSetAt != start {
 			t.Errorf("node %+v", got)
 		}
 	}

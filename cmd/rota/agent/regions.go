@@ -56,12 +56,14 @@ func knownNodes(v *fsm.View) []*model.Node {
 func (c *cluster) RTT() api.RTT {
 	d := c.gossip.Distances()
 	out := api.RTT{Nodes: []string{}, Milliseconds: [][]*float64{}, Regions: []api.RegionRTT{}}
-	nodes := knownNodes(c.store.Read())
+	nodes, gossip := knownNodes(c.store.Read()), c.Gossip()
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, n.Name)
 		row := make([]*float64, len(nodes))
 		for j, other := range nodes {
-			if rtt, known := d.RTT(n.ID, other.ID); known {
+			// The estimate for a node that no longer responds is kept for placement, but is no round trip any more.
+			rtt, known := d.RTT(n.ID, other.ID)
+			if known && gossip[n.ID] == model.GossipAlive && gossip[other.ID] == model.GossipAlive {
 				row[j] = new(milliseconds(rtt))
 			}
 		}

@@ -100,7 +100,7 @@ func (c *calendar) shifts(year model.Range) []model.ClockShift {
 					From: s.Before.Format("15:04"), To: s.After.Format("15:04"), Times: []time.Time{},
 				})
 			}
-			times := append(all[i].Times, s.Due...)
+			times := append(all[i].Times, slices.DeleteFunc(s.Due, c.isSkipped)...)
 			slices.SortFunc(times, time.Time.Compare)
 			times = slices.CompactFunc(times, time.Time.Equal)
 			all[i].Affected, all[i].Times = all[i].Affected || s.Matched, times[:min(len(times), calendarTimes)]
@@ -110,4 +110,14 @@ func (c *calendar) shifts(year model.Range) []model.ClockShift {
 		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Timezone, b.Timezone))
 	})
 	return all
+}
+
+// isSkipped reports whether a scheduled time starts no run, because of a blackout or a calendar.
+func (c *calendar) isSkipped(t time.Time) bool {
+	for due := range c.table.All(model.Range{From: model.At(t), To: model.At(t) + 1}) {
+		if due.Skip() == "" {
+			return false
+		}
+	}
+	return true
 }

@@ -104,6 +104,7 @@ func TestCalendarExplainsChangesOfTheClock(t *testing.T) {
 		gap + "true [03:00+02]" + fold + "true [02:30+02 02:30+01]": {{Cron: "30 2 * * *", Timezone: berlin, DSTRepeat: "both"}},
 		gap + "true []" + fold + "true [02:00+02 02:00+01]":         {{Cron: "0 * * * *", Timezone: berlin}},
 		gap + "true []" + fold + "true [02:00+02]":                  {{Cron: "0 2,3 * * *", Timezone: berlin, DSTGap: "skip"}},
+		gap + "true []" + fold + "true []":                          {{Cron: "30 2 * * *", Timezone: berlin, Blackout: []model.Blackout{{Cron: "0 0 * * SUN", Duration: 6 * hour}}}},
 		gap + "false []" + fold + "false []":                        {{Cron: "0 1,3 * * *", Timezone: berlin}},
 		gap + "true [03:00+02]" + fold + "true []":                  {{Cron: "30 2 * * *", Timezone: berlin, NotAfter: noon.Add(99 * model.Day)}},
 		gap + "true [03:00+02]" + fold + "true [02:10+02 02:30+02]": {

@@ -165,4 +165,24 @@ func (c *Caller) Subject() string {
 }
 
 // DisplayName is what stands in the log for the caller.
-func (c *Caller) DisplayName() string { return cmp.Or(c.Name, c.Kind, decode.DefaultBy) }
+func (c *Caller) DisplayName() string { return cmp.Or(c.Name, c.Kind, model.ActorAnonymous) }
+
+// Author returns the name to record for a change: the one that the request gives, or else the caller as the audit log
+// names it.
+func (c *Caller) Author(given string) string {
+	name := cmp.Or(c.String(), model.ActorAnonymous)
+	if name == model.ByAutoscaler { // the autoscaler would take the change for its own
+		name = c.Subject()
+	}
+	return cmp.Or(given, model.Clip(name, model.MaxStatusBy))
+}
+
+// BodyBy is like [decode.Body] for a request that says who sent it. by points to that field of v, which is checked and
+// defaults to the caller.
+func BodyBy(r *http.Request, v any, by *string) error {
+	if err := decode.Body(r, v); err != nil {
+		return err
+	}
+	*by = CallerOf(r).Author(*by)
+	return decode.CheckBy(*by)
+}

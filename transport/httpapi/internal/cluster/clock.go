@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -62,7 +62,7 @@ func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
 // SetClock serves PUT /v1/clock.
 func (a *API) SetClock(w http.ResponseWriter, r *http.Request) error {
 	var body api.SetClock
-	if err := decode.BodyBy(r, &body, &body.By); err != nil {
+	if err := auth.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	if body.Time != 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -43,7 +44,7 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 		_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
-			At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: cmp.Or(body.IfIndex, current.ModifyIndex), Settings: next,
+			At: a.Clock(), By: auth.CallerOf(r).Author(body.By), Index: cmp.Or(body.IfIndex, current.ModifyIndex), Settings: next,
 		})
 		if errors.Is(err, model.ErrConflict) && body.IfIndex == 0 && try < settingsTries {
 			continue

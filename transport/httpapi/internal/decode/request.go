@@ -2,7 +2,6 @@ package decode
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -163,9 +162,6 @@ func NoBody(r *http.Request) error {
 	return nil
 }
 
-// DefaultBy stands in the log as the one who set a status through the API.
-const DefaultBy = "operator"
-
 // DryRun would be missed more than any other parameter where it is not known.
 const DryRun = "dry_run"
 
@@ -185,16 +181,6 @@ func CheckBy(by string) error {
 		return respond.BadRequest("by: use at most %d bytes without control characters", model.MaxStatusBy)
 	}
 	return nil
-}
-
-// BodyBy is like [Body] for a request that says who sent it. by points to that field of v, which is checked and
-// defaults to [DefaultBy].
-func BodyBy(r *http.Request, v any, by *string) error {
-	if err := Body(r, v); err != nil {
-		return err
-	}
-	*by = cmp.Or(*by, DefaultBy)
-	return CheckBy(*by)
 }
 
 // AcceptedLanguage returns Chinese if that is the first language of the header Accept-Language, and otherwise English.

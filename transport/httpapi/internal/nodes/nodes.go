@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -66,6 +67,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 		return model.Reason("node_left").Errorf("%w: node %s has left the cluster and is unreachable, so its status cannot be changed: "+
 			"start the agent on its machine, and it rejoins automatically", model.ErrConflict, node.Name)
 	}
+	body.By = auth.CallerOf(r).Author(body.By)
 	op, command := a.statusCommand(node.ID, &body)
 	_, index, err := a.Propose(r, op, command)
 	if err != nil {
@@ -77,7 +79,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 // ConfirmDead serves POST /v1/nodes/{name}/confirm-dead.
 func (a *API) ConfirmDead(w http.ResponseWriter, r *http.Request) error {
 	var body api.ConfirmDead
-	if err := decode.BodyBy(r, &body, &body.By); err != nil {
+	if err := auth.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	node, err := lookup.FindNode(a.Store.Read(), r.PathValue("name"))
@@ -104,7 +106,7 @@ func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *model.Nod
 
 // statusCommand is what puts a checked body into the log.
 func (a *API) statusCommand(id string, body *api.NodeStatus) (model.Opcode, any) {
-	now, by := a.Clock(), cmp.Or(body.By, decode.DefaultBy)
+	now, by := a.Clock(), body.By
 	if body.Deadline == 0 && !body.Force {
 		return model.OpSetNodeStatus, &fsm.SetNodeStatus{At: now, ID: id, Status: body.Status, By: by}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -18,7 +18,7 @@ import (
 // each in its own time.
 func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	var body api.RemoveNode
-	if err := decode.BodyBy(r, &body, &body.By); err != nil {
+	if err := auth.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	node, err := lookup.FindNode(a.Store.Read(), r.PathValue("name"))

@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -74,7 +74,7 @@ func (a *API) security(ctx context.Context) api.Security {
 // PostSecurity serves POST /v1/secure, on the leader.
 func (a *API) PostSecurity(w http.ResponseWriter, r *http.Request) error {
 	var body api.SecureCluster
-	if err := decode.BodyBy(r, &body, &body.By); err != nil {
+	if err := auth.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	if a.Security == nil || a.Security.Key() == "" {

@@ -1,10 +1,8 @@
 import { send } from "../api/client";
-import type { Job, SpecChange } from "../api/schema";
-import { Changes } from "../components/Changes";
+import type { Job } from "../api/schema";
 import { t } from "../i18n/i18n";
 import { jobApi, jobId, jobLabel, splitJob, type JobId } from "../urls";
 import { type Action, type Target } from "./ActionDialog";
-import { Consequences } from "./Consequences";
 import { durationField } from "./durationField";
 import { Field, optionalField } from "./fields";
 
@@ -54,23 +52,4 @@ export const release = (jobs: Job[]): Action => ({
     jobs.filter((job) => job.shadow),
     (id) => send("POST", jobApi(id, "/release")),
   ),
-});
-
-export const rollBack = (id: JobId, version: number, changes: SpecChange[]): Action => ({
-  verb: t("Roll back to version {version}", { version: String(version) }),
-  icon: "retry",
-  body: (
-    <>
-      <p>{t("This version is applied again as a new version. Your job file is not changed.")}</p>
-      {changes.length > 0 && <Changes changes={changes} />}
-      <Consequences dryRun={jobApi(id, "/rollback", { dry_run: true })} body={{ version }} />
-    </>
-  ),
-  targets: [
-    {
-      name: jobLabel(id),
-      requires: inNamespaceOf(id, "apply"),
-      perform: () => send("POST", jobApi(id, "/rollback"), { version }),
-    },
-  ],
 });

@@ -7,7 +7,7 @@ import { Relative, Time } from "../components/Time";
 import { language, t, word } from "../i18n/i18n";
 import { param, replaceParams, withParams } from "../router";
 import { zoneFor } from "../time/zone";
-import { url } from "../urls";
+import { splitJob, url } from "../urls";
 
 const examples = ["30 2 * * *", "*/15 9-17 * * MON-FRI", "0 6 1 * *", "@weekly"];
 const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
@@ -56,15 +56,18 @@ function Field({ name, label, placeholder, list }: { name: string; label: string
 export function Cron() {
   const expr = param("expr").trim() || examples[0];
   const tz = param("tz").trim() || "UTC";
-  const answer = useQuery<CronTimes>(url("/v1/cron", { expr, tz, after: param("after").trim(), lang: language.value }), {
-    every: 10_000,
-  });
+  const { namespace, name: job } = splitJob(param("job").trim());
+  const address = url("/v1/cron", { expr, tz, namespace, job, after: param("after").trim(), lang: language.value });
+  const answer = useQuery<CronTimes>(address, { every: 10_000 });
   return (
     <Page title={t("Cron")} zone={zoneFor(undefined, tz)}>
       <div class="card padded cron">
         <Field name="expr" label={t("Expression")} placeholder={examples[0] ?? ""} />
         <Field name="tz" label={t("Time zone")} placeholder={tz} list="zones" />
         <Field name="after" label={t("After")} placeholder="2027-03-27T00:00:00Z" />
+        {/(?<![a-z])h(?![a-z])|~/i.test(expr ?? "") && (
+          <Field name="job" label={t("Job, whose name decides H and ~")} placeholder="default/backup" />
+        )}
         <datalist id="zones">
           {zones.map((zone) => (
             <option key={zone} value={zone} />

@@ -27,7 +27,7 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
   const expression = block.cron && (
     <>
       {words}{" "}
-      <a class="mono" href={url("/ui/cron", cron)}>
+      <a class="mono" href={url("/ui/cron", { ...cron, job: id })}>
         {block.cron}
       </a>
     </>
@@ -69,7 +69,9 @@ function Shift({ id, shift }: { id: JobId; shift: ClockShift }) {
       ? times.length > 0
         ? t("The clock change skips a scheduled time. The job runs right after the change:")
         : t("The clock change skips a scheduled time, and the job does not run for it.")
-      : t("A scheduled time occurs twice. The job runs at:");
+      : times.length > 0
+        ? t("A scheduled time occurs twice. The job runs at:")
+        : t("A scheduled time occurs twice, and the job does not run for it.");
   return (
     <li data-shift={kind}>
       <Badge state={affected ? "late" : "none"}>{word(kind)}</Badge>

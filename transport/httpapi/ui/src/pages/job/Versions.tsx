@@ -1,5 +1,4 @@
 import { ActionButton } from "../../actions/ActionDialog";
-import { rollBack } from "../../actions/jobs";
 import { useQuery } from "../../api/query";
 import type { JobDiff, JobVersion, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -14,6 +13,7 @@ import { navigate, numberParam, withParams } from "../../router";
 import { jobApi, jobPage, type JobId } from "../../urls";
 import { shortCommit } from "../apply/source";
 import { Actor } from "../Audit";
+import { rollBack } from "./rollBack";
 import { sideBySide, type Side } from "./diff";
 import type { TabProps } from "./Job";
 
@@ -68,13 +68,6 @@ function Diff({ diff }: { diff: JobDiff }) {
   );
 }
 
-/** Asks first what the rollback would change, so that its dialog can show that. */
-function RollBack({ id, version, current }: { id: JobId; version: number; current: number }) {
-  const address = jobApi(id, "/diff", { from: current, to: version });
-  const diff = useQuery<JobDiff>(address);
-  return diff.data && diff.of === address ? <ActionButton action={rollBack(id, version, diff.data.changes)} /> : null;
-}
-
 function Comparison({ id, versions, deleted }: { id: JobId; versions: number[]; deleted: boolean }) {
   const [current = 0] = versions;
   const to = numberParam("to") || current;
@@ -100,7 +93,7 @@ function Comparison({ id, versions, deleted }: { id: JobId; versions: number[]; 
       {[...new Set([from, to])]
         .filter((version) => deleted || version !== current)
         .map((version) => (
-          <RollBack key={version} id={id} version={version} current={current} />
+          <ActionButton key={version} action={rollBack(id, version)} />
         ))}
     </>
   );

@@ -1,6 +1,7 @@
 import { useQuery } from "../../api/query";
 import type { Rtt } from "../../api/schema";
 import { Await, Card } from "../../components/Page";
+import { None } from "../../components/Time";
 import { t } from "../../i18n/i18n";
 
 /** Shades are by milliseconds, not by rank: in one rack all are pale. */
@@ -30,7 +31,7 @@ export function RoundTrips() {
                     <th scope="row">{name}</th>
                     {rows[i]?.map((ms, j) => (
                       <td key={j} class="ticking" data-shade={ms === null || i === j ? undefined : shadeOf(ms)}>
-                        {i === j ? "" : (ms?.toFixed(ms < 10 ? 1 : 0) ?? "?")}
+                        {i !== j && (ms?.toFixed(ms < 10 ? 1 : 0) ?? <None />)}
                       </td>
                     ))}
                   </tr>
