@@ -186,10 +186,19 @@ func testLongNames(t *testing.T, c *company) {
 	for _, path := range []string{"/ui/jobs", "/ui/runs", "/ui/timeline", "/ui/failures"} {
 		tab.SetViewport(1920, 1080, false)
 		c.show(tab, path)
-		tab.WaitFor(path+" has whole names", names+`.length > 0 && `+names+`.every(name => [...name.children].every(part => part.scrollWidth <= part.clientWidth))`)
+		tab.WaitFor(path+" has whole names", names+`.length > 0 && `+names+`.every(name => [...name.querySelectorAll("span")].every(part => part.scrollWidth <= part.clientWidth))`)
+		tab.SetViewport(1280, 720, false)
+		tab.WaitFor(path+" has whole namespaces", names+`.every(name => name.firstElementChild.scrollWidth <= name.firstElementChild.clientWidth)`)
 		tab.SetViewport(390, 844, true)
 		tab.WaitFor(path+" has the ends of the names", names+`.every(name =>
 			/\d{3}$/.test(name.lastElementChild.textContent) && name.lastElementChild.getBoundingClientRect().right <= name.parentElement.getBoundingClientRect().right + 1)`)
+	}
+	for path, selector := range map[string]string{"/ui/ledger": "td .badge", "/ui/audit": "td .namespace, td:last-child > span"} {
+		c.show(tab, path)
+		tab.WaitFor(path+" can be read on a phone", fmt.Sprintf(`(parts => parts.length > 0 && parts.every(part => {
+			const box = part.getBoundingClientRect(), cell = part.closest("td").getBoundingClientRect(), row = part.closest("tr").getBoundingClientRect();
+			return part.scrollWidth <= part.clientWidth && box.left + Math.min(box.width, 250) <= cell.right + 1 && box.bottom <= row.bottom;
+		}))([...document.querySelectorAll(%q)])`, selector))
 	}
 }
 

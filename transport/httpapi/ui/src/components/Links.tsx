@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { isRunner } from "../api/identity";
 import { jobInfo } from "../api/jobInfo";
 import { t, word } from "../i18n/i18n";
@@ -11,19 +12,18 @@ function splitName(name: string): [start: string, end: string] {
   return [start, end];
 }
 
-export function JobName({ id }: { id: JobId }) {
+/** The name of a job after its namespace. `children` follow the name on its line. */
+export function JobName({ id, children }: { id: JobId; children?: ComponentChildren }) {
   const { namespace, name } = splitJob(id);
   const [start, end] = splitName(name);
   return (
     <>
-      {namespace !== "default" && (
-        <>
-          <span class="namespace">{namespace}</span>
-          <span class="slash">/</span>
-        </>
-      )}
-      <span>{start}</span>
-      {end && <span class="name-end">{end}</span>}
+      {namespace !== "default" && <span class="namespace">{namespace}/</span>}
+      <span class="own-name">
+        <span>{start}</span>
+        {end && <span class="name-end">{end}</span>}
+        {children}
+      </span>
     </>
   );
 }
@@ -47,8 +47,7 @@ export function PastJobLink({ id }: { id: JobId }) {
   }
   return (
     <a class="name" href={jobPage(id)} title={id}>
-      <JobName id={id} />
-      {jobInfo(id)?.deleted && <small class="tag deleted">{word("deleted")}</small>}
+      <JobName id={id}>{jobInfo(id)?.deleted && <small class="tag deleted">{word("deleted")}</small>}</JobName>
     </a>
   );
 }

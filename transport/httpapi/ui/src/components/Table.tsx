@@ -22,6 +22,8 @@ export interface Column<T> {
   text?: (row: T) => string;
   /** `minor` is left out on a telephone, which has room for four columns; `wide` on all but wide screens. */
   show?: "minor" | "wide";
+  /** On a phone, the cell has a line of its own. Set it on the last two of the four columns that a phone shows. */
+  ownLine?: boolean;
   /** A heading other than the title: something to press, or an axis. */
   head?: ComponentChildren;
   sorted?: "ascending" | "descending";
@@ -49,10 +51,13 @@ interface Props<T> {
   empty: ComponentChildren;
 }
 
-/** As in table.css: on a telephone a row is two lines of two cells. */
 const telephone = matchMedia("(width < 760px)");
-const tableRowHeight = signal(telephone.matches ? 56 : 36);
-telephone.addEventListener("change", () => (tableRowHeight.value = telephone.matches ? 56 : 36));
+const isPhone = signal(telephone.matches);
+telephone.addEventListener("change", () => (isPhone.value = telephone.matches));
+
+/** On a phone, a row has two lines of two cells, or three lines. See table.css. */
+const rowHeightOf = (columns: Pick<Column<never>, "ownLine">[]) =>
+  !isPhone.value ? 36 : columns.some(({ ownLine }) => ownLine) ? 88 : 66;
 
 /** The width of a column of times. */
 export const timeWidth = 208;
@@ -79,6 +84,7 @@ const phoneClasses = [undefined, "end", undefined, "end"];
 const phoneClassesWithName = ["long", "end", undefined, "end long"];
 
 function classOf<T>(column: Column<T>, columns: Column<T>[]): string | undefined {
+  if (column.ownLine) return "own-line";
   const always = columns.filter(({ show }) => !show);
   return column.show ?? (always[0]?.text ? phoneClassesWithName : phoneClasses)[always.indexOf(column) % 4];
 }
@@ -141,7 +147,7 @@ export function Table<T>(props: Props<T>) {
   const selection = selectionOf(props);
   const total = props.total ?? rows?.length ?? 0;
   const count = Math.min(total, maxRows);
-  const rowHeight = tableRowHeight.value;
+  const rowHeight = rowHeightOf(columns);
   const scroller = useRef<HTMLDivElement>(null);
   const inSight = useRows(scroller, count, rowHeight);
   const { top, first, last } = inSight;
@@ -177,6 +183,7 @@ export function Table<T>(props: Props<T>) {
   return (
     <div
       class={main ? "table main" : props.tall && count <= maxTallRows ? "table tall" : "table"}
+      style={{ "--row-height": `${rowHeight}px` }}
       ref={scroller}
       tabIndex={0}
       role="group"

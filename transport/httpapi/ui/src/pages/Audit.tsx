@@ -22,8 +22,8 @@ export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiAc
 const columns = (): Column<AuditRow>[] => [
   { title: t("Time"), width: tightTimeWidth(), cell: (row) => <Time at={row.time} /> },
   { title: t("Change"), width: 130, cell: (row) => <span title={row.command}>{word(verbOf(row))}</span> },
-  { title: t("Subject"), cell: (row) => <Subject row={row} /> },
-  { title: t("By"), share: 18, cell: (row) => <Actor of={row} /> },
+  { title: t("Subject"), ownLine: true, cell: (row) => <Subject row={row} /> },
+  { title: t("By"), share: 18, ownLine: true, cell: (row) => <Actor of={row} /> },
 ];
 
 /** What people have changed. */

@@ -51,7 +51,7 @@ export const sideRunText = () =>
 export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Run"), width: 134, show: "minor", cell: (run) => <RunLink id={run.id} /> },
   pastJobColumn(),
-  { title: t("State"), width: 116, cell: (run) => <RunState run={run} /> },
+  { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
   {
     title: t("Due"),
     width: tightTimeWidth(),
@@ -64,7 +64,7 @@ export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Duration"), width: 80, show: "minor", cell: (run) => <RunDuration run={run} /> },
   {
     title: t("Started by"),
-    width: 110,
+    width: 102,
     show: "minor",
     cell: (run) => <span title={`${starterText(run)}\n${t("Trigger")}: ${word(run.trigger)}`}>{starterText(run)}</span>,
   },

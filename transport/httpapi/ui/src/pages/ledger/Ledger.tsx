@@ -51,8 +51,8 @@ const columns = (): Column<Fire>[] => [
     ),
   },
   pastJobColumn(),
-  { title: t("Outcome"), width: 290, cell: (fire) => <FireOutcome fire={fire} /> },
-  { title: t("Cause"), least: 200, cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
+  { title: t("Outcome"), width: 290, ownLine: true, cell: (fire) => <FireOutcome fire={fire} /> },
+  { title: t("Cause"), least: 200, ownLine: true, cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
     title: t("Duration"),
     width: 90,

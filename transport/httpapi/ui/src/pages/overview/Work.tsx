@@ -7,28 +7,30 @@ import { Table, type Column } from "../../components/Table";
 import { Elapsed } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
-import { jobId, jobLabel, runPage, url, type Params } from "../../urls";
+import { jobId, runPage, url, type Params } from "../../urls";
+import { AttemptName } from "../run/AttemptName";
 
 type Row = TopShard & { state: string };
 
-const taskOf = ({ task, shard, shards }: Row) => `\u00a0· ${task}${shards > 1 ? `/${shard}` : ""}`;
+const taskOf = ({ task, shard, shards }: Row) => (shards > 1 ? `${task}/${shard}` : task);
+const pageOf = ({ run_id: run, task, shard }: Row) => runPage(run, { task, shard });
 
 const columns = (): Column<Row>[] => [
   {
-    title: t("Task"),
-    text: (row) => jobLabel(jobId(row)) + taskOf(row),
+    title: t("Job"),
+    least: 150,
     cell: (row) => (
-      <a class="name" href={runPage(row.run_id, { task: row.task, shard: row.shard })} title={jobId(row) + taskOf(row)}>
+      <a class="name" href={pageOf(row)} title={jobId(row)}>
         <JobName id={jobId(row)} />
-        <span class="task">{taskOf(row)}</span>
       </a>
     ),
   },
   { title: t("State"), width: 110, cell: (row) => <Badge state={row.state} /> },
-  { title: t("Duration"), width: 90, cell: (row) => <Elapsed from={row.since} /> },
+  { title: t("Task"), least: 150, cell: (row) => <AttemptName name={taskOf(row)} /> },
+  { title: t("Duration"), width: 80, show: "minor", cell: (row) => <Elapsed from={row.since} /> },
   {
     title: t("Node, or reason for waiting"),
-    least: 180,
+    least: 150,
     cell: (row) =>
       row.waiting ? <Words cause={row.waiting_cause} text={row.waiting} job={jobId(row)} /> : <NodeLinks names={[row.node]} />,
   },

@@ -54,7 +54,17 @@ export function MarkTable({ lanes, span, zoomTo }: Props) {
     (lane) => lane?.marks.filter((mark) => isWithin(mark, span, now.value)).map((mark) => ({ lane, mark })) ?? [],
   );
   const columns: Column<Row>[] = [
-    { title: t("Row"), cell: ({ lane }) => (lane.kind === "job" ? <JobName id={lane.key} /> : lane.key || t("(none)")) },
+    {
+      title: t("Row"),
+      cell: ({ lane }) =>
+        lane.kind === "job" ? (
+          <span class="name">
+            <JobName id={lane.key} />
+          </span>
+        ) : (
+          lane.key || t("(none)")
+        ),
+    },
     {
       title: t("Due"),
       width: timeWidth,
