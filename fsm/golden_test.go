@@ -296,7 +296,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Cut]():                {"LeftOut", "OmitsDrained", "Failure"},
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[model.Alert]():        {"For", "HeldBy", "Unannounced", "Unsent", "NotifiedAt"},
-	reflect.TypeFor[model.ReceiverSpec](): {"AllNamespaces", "RepeatInterval", "Language", "Timezone"},
+	reflect.TypeFor[model.ReceiverSpec](): {"Except", "AllNamespaces", "RepeatInterval", "Language", "Timezone"},
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days", "For"},
 

@@ -476,4 +476,6 @@ const (
 	FeatureTaskDefaults Feature = 11
 	// FeatureAllNodesAtOnce lets a per_node task have more than MaxLiveShards live shards.
 	FeatureAllNodesAtOnce Feature = 11
+	// FeatureExceptedEvents allows except in a receiver.
+	FeatureExceptedEvents Feature = 11
 )

@@ -21,6 +21,9 @@ type ReceiverSpec struct {
 	// On lists the events that the receiver gets unless a job changes them. If a request omits it, the default events of
 	// the kind apply. An empty list means no events.
 	On []string `codec:"o,omitempty" json:"on,omitzero"`
+	// Except turns off events that the receiver would get although on does not name them: approval, problem, node_faulty
+	// or scaling_stuck.
+	Except []string `codec:"ex,omitempty" json:"except,omitempty"`
 	// AllNamespaces makes the receiver get the events of the jobs of all namespaces. It must then be in the default
 	// namespace, and only admins can change it or its secrets.
 	AllNamespaces bool `codec:"an,omitempty" json:"all_namespaces,omitempty"`
@@ -273,6 +276,9 @@ func (r *ReceiverSpec) mapTexts(f func(field, text string) (string, error)) (*Re
 func (s *Settings) checkReceiverOptions(r *ReceiverSpec) error {
 	if err := s.CheckFeature(FeatureClusterReceivers); err != nil && r.AllNamespaces {
 		return fmt.Errorf("receiver %s cannot use all_namespaces: %w", r.Key(), err)
+	}
+	if err := s.CheckFeature(FeatureExceptedEvents); err != nil && len(r.Except) > 0 {
+		return fmt.Errorf("receiver %s cannot use except: %w", r.Key(), err)
 	}
 	if err := s.CheckFeature(FeatureReceiverOptions); err != nil && (r.RepeatInterval != 0 || r.Language != "" || r.Timezone != "") {
 		return fmt.Errorf("receiver %s cannot use repeat_interval, language or timezone: %w", r.Key(), err)

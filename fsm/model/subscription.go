@@ -48,21 +48,6 @@ func (r *ReceiverSpec) Gets(job *JobSpec, event string) bool {
 	return wanted && !r.IsHeartbeat() && ReceiverKindOf(r.Kind).Takes(event)
 }
 
-// wants reports whether the receiver's on covers an event of a job. The default of on is stored and cannot grow, so a
-// receiver that has all default events also gets approval, and a receiver that has exactly the default also gets problem.
-func (r *ReceiverSpec) wants(event string) bool {
-	if event == EventProblem && r.HasDefaultEvents() {
-		return true
-	}
-	lacks := func(name string) bool { return !slices.Contains(r.On, name) }
-	return !lacks(event) || event == EventApproval && !slices.ContainsFunc(ReceiverKindOf(r.Kind).Default, lacks)
-}
-
-// HasDefaultEvents reports whether the receiver's on is the default of its kind.
-func (r *ReceiverSpec) HasDefaultEvents() bool {
-	return slices.Equal(r.On, ReceiverKindOf(r.Kind).Default)
-}
-
 // FailuresFor returns how many consecutive runs of a job must fail before the receiver is notified.
 func (r *ReceiverSpec) FailuresFor(job *JobSpec) int {
 	return cmp.Or(job.subscription(r).AfterFailures, r.AfterFailures, 1)
@@ -81,8 +66,7 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 			return false
 		}
 	}
-	lacks := func(event string) bool { return !slices.Contains(r.On, event) }
-	return !lacks(c.Event) || slices.Contains(fleetEvents(), c.Event) && !slices.ContainsFunc(defaultClusterEvents(), lacks)
+	return r.wants(c.Event)
 }
 
 // laterEvents lists the events of jobs that are newer than receivers.

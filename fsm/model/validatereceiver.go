@@ -33,7 +33,7 @@ func (r *ReceiverSpec) Complete(namespace string) {
 // the heartbeat accepts.
 func (k *ReceiverKind) Attributes(heartbeat bool) []string {
 	if !heartbeat {
-		common := []string{"on", "after_failures", "timeout", "link", "no_output", "namespace", "all_namespaces", "language", "timezone"}
+		common := []string{"on", "except", "after_failures", "timeout", "link", "no_output", "namespace", "all_namespaces", "language", "timezone"}
 		if !k.Incidents && !k.Latest { // those services send their own reminders
 			common = append(common, "repeat_interval")
 		}
@@ -119,11 +119,7 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 			v.add(name, "the kind %s requires this attribute", r.Kind)
 		}
 	}
-	events := kind.Events
-	if events == nil {
-		events = slices.Concat(JobEvents(), ClusterEvents())
-	}
-	v.someOf("on", r.On, events)
+	v.receiverEvents(r)
 	v.choice("language", r.Language)
 	v.between("after_failures", int64(r.AfterFailures), 0, MaxAfterFailures)
 	v.between("to", int64(len(r.To)), 0, maxRecipients)

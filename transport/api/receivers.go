@@ -11,7 +11,7 @@ import (
 
 // Receiver is a receiver of alerts, without its secrets, and the status of the deliveries to it.
 type Receiver struct {
-	// Spec is the definition of the receiver. Secrets are replaced by "(redacted)".
+	// Spec is the definition of the receiver. Secrets are replaced by "(redacted)", and on names every event that it gets.
 	Spec model.ReceiverSpec `json:"spec"`
 	// To is the destination of the messages: the scheme and host of the URL, the mail server, or the command.
 	To string `json:"to"`

@@ -42,6 +42,7 @@ func commonReceiverAttributes() []*Entry {
 	return []*Entry{
 		attr("on", List, `["failure", "recovered"]`, "The events to send.").oneOf(slices.Concat(model.JobEvents(), model.ClusterEvents())...).
 			byDefault("the usual problems and their ends").elsewhere("events"),
+		attr("except", List, `["approval"]`, "Turns off events that the receiver would get although on does not name them.").oneOf(model.ImpliedEvents()...),
 		attr("after_failures", Number, `3`, "Consecutive failed runs of a job before failure is sent.").byDefault("1"),
 		attr("group_for", Duration, `"5m"`, "The minimum time between messages. The default is 10 s for pagerduty and alertmanager, and none for webhook and command.").
 			byDefault(`"1m"`).elsewhere("group_interval group_wait"),

@@ -63,6 +63,7 @@ func (p *printer) receiver(r *model.ReceiverSpec) {
 	}
 	p.Flag("all_namespaces", r.AllNamespaces)
 	p.List("on", r.On)
+	p.List("except", r.Except)
 	p.duration("every", r.Every)
 	p.destination(r)
 	p.Number("after_failures", r.AfterFailures)

@@ -99,7 +99,7 @@ func (f File) asWritten() File {
 		f.Defaults[i] = f.Defaults[i].Redacted()
 	}
 	for i := range f.Receivers {
-		f.Receivers[i] = *f.Receivers[i].Redacted()
+		f.Receivers[i] = *f.Receivers[i].Explicit().Redacted()
 	}
 	for i := range f.Jobs {
 		job := f.Jobs[i].Redacted().WithDrivers()

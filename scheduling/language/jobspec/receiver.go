@@ -63,7 +63,7 @@ func (f *fields) receiverAttributes() model.ReceiverSpec {
 		Namespace: f.text("namespace"), On: f.texts("on", false), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
 		GroupFor: f.duration("group_for"), Every: f.duration("every"), Timeout: f.duration("timeout"), Link: f.text("link"),
 		NoOutput: f.flag("no_output"), RepeatInterval: f.duration("repeat_interval"), Language: f.text("language"), Timezone: f.text("timezone"),
-		AllNamespaces: f.flag("all_namespaces"),
+		AllNamespaces: f.flag("all_namespaces"), Except: f.texts("except", false),
 
 		URL: model.Secret(f.text("url")), Secret: model.Secret(f.text("secret")), RoutingKey: model.Secret(f.text("routing_key")),
 		Headers: f.table("headers"), Template: f.text("template"), Mention: f.textOrTexts("mention"), Plain: f.flag("plain"),

@@ -56,8 +56,9 @@ receiver "pagerduty" "pd" {
 }
 
 receiver "feishu" "chat" {
-  url   = secret("chat")
-  plain = true
+  url    = secret("chat")
+  except = ["approval"]
+  plain  = true
 }
 
 receiver "email" "mail" {

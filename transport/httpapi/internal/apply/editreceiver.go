@@ -64,7 +64,7 @@ func (a *API) GetReceiver(w http.ResponseWriter, r *http.Request, key model.JobK
 	if err != nil {
 		return err
 	}
-	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), api.ReceiverRevision{Spec: *spec.Redacted(), Revision: a.edits.revision(spec)})
+	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), api.ReceiverRevision{Spec: *spec.Explicit().Redacted(), Revision: a.edits.revision(spec)})
 }
 
 // EditReceiver serves PUT /v1/receivers/{name}.
@@ -116,7 +116,7 @@ func (a *API) editedReceiver(r *http.Request, edit *api.ReceiverRevision) (model
 // receiver sends. An attribute that is added later is assumed to have one.
 func keepsDestination(attribute string) bool {
 	return slices.Contains([]string{
-		"on", "after_failures", "group_for", "quiet", "timeout", "repeat_interval", "language", "timezone",
+		"on", "except", "after_failures", "group_for", "quiet", "timeout", "repeat_interval", "language", "timezone",
 		"mention", "plain", "labels", "secret", "routing_key", "password",
 	}, attribute)
 }

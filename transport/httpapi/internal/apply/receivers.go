@@ -62,3 +62,11 @@ func unwatched(v *fsm.View, put *api.PutJobs, results []model.PutResult) (warnin
 	}
 	return warnings
 }
+
+// keepStoredEvents gives a receiver the on and except of its stored version if it gets the same events. Clients read
+// these attributes in another form than the stored one, and writing them back must change nothing.
+func keepStoredEvents(spec, stored *model.ReceiverSpec) {
+	if spec.SameEvents(stored) {
+		spec.On, spec.Except = stored.On, stored.Except
+	}
+}

@@ -15,11 +15,13 @@ import (
 
 const secretsNotCompared = "secrets that are written into the files were not compared with the cluster, because these credentials cannot apply jobs"
 
-// withStoredSecrets returns a copy of a request whose receivers and defaults have their stored secrets in place of masks.
+// withStoredSecrets returns a copy of a request whose receivers and defaults have their stored secrets in place of masks,
+// and whose receivers have the stored form of their events.
 func withStoredSecrets(v *fsm.View, put api.PutJobs, readOnly bool) api.PutJobs {
 	put.Receivers, put.Defaults = slices.Clone(put.Receivers), slices.Clone(put.Defaults)
 	for i := range put.Receivers {
 		if stored := v.Receiver(put.Receivers[i].Key()); stored != nil {
+			keepStoredEvents(&put.Receivers[i], &stored.Spec)
 			put.Receivers[i] = *put.Receivers[i].KeepSecrets(&stored.Spec, readOnly)
 		}
 	}
@@ -64,7 +66,9 @@ func hideSecretChanges(v *fsm.View, sent *api.PutJobs, answer *api.PutAnswer) {
 		if result.Attributes = nil; stored == nil {
 			continue
 		}
-		result.Attributes = spec.Redacted().ChangesFrom(stored.Spec.Redacted())
+		compared := spec.Redacted()
+		keepStoredEvents(compared, &stored.Spec)
+		result.Attributes = compared.ChangesFrom(stored.Spec.Redacted())
 		if result.Changed && len(result.Attributes) == 0 {
 			result.Attributes = []string{"url"} // its host, which is not a secret
 		}

@@ -39,7 +39,11 @@ func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
 	put.Apps = slices.DeleteFunc(put.Apps, func(app model.ExecutorApp) bool { return isStoredApp(v, &app) })
 	put.Receivers = slices.DeleteFunc(put.Receivers, func(spec model.ReceiverSpec) bool {
 		stored := v.Receiver(spec.Key())
-		return spec.ServesCluster() && stored != nil && len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
+		if stored == nil || !spec.ServesCluster() {
+			return false
+		}
+		keepStoredEvents(&spec, &stored.Spec)
+		return len(spec.ChangesFrom(stored.Spec.Redacted())) == 0
 	})
 }
 

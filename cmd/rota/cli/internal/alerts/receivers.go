@@ -63,7 +63,7 @@ func eventsOf(spec *model.ReceiverSpec) string {
 	case len(spec.On) == 0:
 		return "set by jobs"
 	}
-	return strings.Join(spec.On, ",")
+	return strings.Join(spec.Events(), ",")
 }
 
 func receiverState(r *api.Receiver) render.Cell {
