@@ -51,9 +51,13 @@ func applyApplyReceivers(c *change, cmd *model.ApplyReceivers) (any, error) {
 // putReceiver makes a receiver or changes it. What waits for one that is changed is tried again at once.
 func putReceiver(c *change, spec *model.ReceiverSpec, at model.Time) model.ReceiverResult {
 	result := model.ReceiverResult{Namespace: spec.Namespace, Name: spec.Name, Kind: spec.Kind, Created: true, Changed: true}
+	var index uint64
+	if c.supports(model.FeatureRevisions) {
+		index = c.index
+	}
 	old := c.Receiver(spec.Key())
 	if old == nil {
-		c.putReceiver(&model.Receiver{Spec: *spec})
+		c.putReceiver(&model.Receiver{Spec: *spec, SpecIndex: index})
 		c.countNotifications(func(s *NotifyStats) { s.Receivers++ })
 		return result
 	}
@@ -65,7 +69,8 @@ func putReceiver(c *change, spec *model.ReceiverSpec, at model.Time) model.Recei
 		clearReceiver(c, spec.Key(), "its receiver has the kind "+spec.Kind+" now")
 	}
 	c.changeReceiver(spec.Key(), func(r *model.Receiver) {
-		r.Spec, r.Failures, r.FailingSince, r.LastError, r.RestsUntil = *spec, 0, 0, "", 0
+		r.Spec, r.SpecIndex = *spec, index
+		r.Failures, r.FailingSince, r.LastError, r.RestsUntil = 0, 0, "", 0
 	})
 	retryNow(c, spec, at)
 	return result

@@ -17,6 +17,9 @@ type DeleteCalendar struct {
 }
 
 func applyApplyDeclared(c *change, cmd *model.ApplyDeclared) (any, error) {
+	if err := c.checkRevisions(cmd.Expect); err != nil {
+		return nil, err
+	}
 	results, err := putDeclared(c, cmd)
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 )
@@ -78,6 +79,24 @@ func (d *Defaults) Fill(s *JobSpec) {
 	}
 }
 
+// KeptBy returns the defaults that would not change a stored job. The job was applied before the others were set.
+func (d *Defaults) KeptBy(stored *JobSpec) *Defaults {
+	isKept := func(one Defaults) bool {
+		filled := *stored
+		one.Fill(&filled)
+		return filled.SameDefinition(stored)
+	}
+	kept := *d
+	for field, value := range reflect.ValueOf(&kept).Elem().Fields() {
+		var one Defaults
+		reflect.ValueOf(&one).Elem().FieldByIndex(field.Index).Set(value)
+		if !isKept(one) {
+			value.SetZero()
+		}
+	}
+	return &kept
+}
+
 func (d *Defaults) fillTask(t *Task) {
 	if t.DriverKind().Process {
 		t.User = cmp.Or(t.User, d.User)
@@ -143,6 +162,8 @@ type ApplyDeclared struct {
 	Rest      ApplyReceivers      `codec:"r"`
 	// Apps needs [FeatureHandlers].
 	Apps []ExecutorApp `codec:"a,omitempty"`
+	// Expect lists the revisions that objects must still have. It needs [FeatureRevisions].
+	Expect []Revision `codec:"e,omitempty"`
 }
 
 // MaxNamespaceDefaults is the maximum number of namespaces that can have defaults.

@@ -478,4 +478,6 @@ const (
 	FeatureAllNodesAtOnce Feature = 11
 	// FeatureExceptedEvents allows except in a receiver.
 	FeatureExceptedEvents Feature = 11
+	// FeatureRevisions refuses an edit of a receiver, a pool or a calendar that has changed since it was read.
+	FeatureRevisions Feature = 11
 )

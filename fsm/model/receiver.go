@@ -132,6 +132,8 @@ type Receiver struct {
 	ReceiverStatus
 	// Burst is the latest series of alerts that were opened in quick succession.
 	Burst Burst `codec:"b"`
+	// SpecIndex is the log index of the latest change to Spec, or 0 if that was before [FeatureRevisions].
+	SpecIndex uint64 `codec:"si,omitempty"`
 }
 
 // ReceiverStatus is the status of the deliveries to a receiver.

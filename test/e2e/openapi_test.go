@@ -129,6 +129,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
 	d.call("POST", "/v1/jobs/greet/rollback", "{}", asJSON)
 	d.call("POST", "/v1/dry-run", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
+	d.call("POST", "/v1/parse", `{"files": [{"name": "a.hcl", "text": "pool \"db\" { limit = 1 }"}]}`, asJSON)
 	d.call("POST", "/v1/print", `{"job": {"name": "greet", "tasks": []}}`, asJSON)
 	d.call("POST", "/v1/assist", `{"before": "jo"}`, asJSON)
 	d.call("POST", "/v1/plan?with_body", `{"files": [{"text": "job \"greet\" {\n task \"main\" { driver = \"noop\" }\n}"}]}`, asJSON)
@@ -149,6 +150,9 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/receivers/ops", string(d.call("GET", "/v1/receivers/ops", "", "")), asJSON)
 	d.call("GET", "/v1/calendars/de", "", "")
 	d.call("GET", "/v1/pools/db", "", "")
+	for _, object := range []string{"jobs/greet", "receivers/ops", "calendars/de", "pools/db"} {
+		d.call("GET", "/v1/"+object+"/definition", "", "")
+	}
 	d.call("POST", "/v1/receivers/ops/test", "", asJSON)
 	d.call("PUT", "/v1/quotas/web", `{"max_weight": 5, "max_priority": 0}`, asJSON)
 	d.call("POST", "/v1/silences", `{"job": "greet", "for": "2h", "reason": "known problem"}`, asJSON)

@@ -36,6 +36,10 @@ type PutJobs struct {
 	Sources []model.JobSource `json:"sources,omitempty"`
 	// Expect makes the request fail with a conflict unless these jobs still have the given versions.
 	Expect []ExpectedVersion `json:"expect,omitempty"`
+	// Edits marks objects of the request as edits of the given revisions. The request fails with a conflict if one of
+	// them has another revision. An edited receiver keeps the secrets that are masked, and an edited job does not get the
+	// defaults that its namespace has gained since it was applied.
+	Edits []model.Revision `json:"edits,omitempty"`
 	// Deleting lists jobs that the client is going to delete after this request. The request deletes nothing, but its
 	// warnings include the consequences of these deletions. A dry run may have only this field.
 	Deleting []model.JobKey `json:"deleting,omitempty"`

@@ -17,6 +17,8 @@ type PlanRequest struct {
 	Variables map[string]string `json:"variables,omitempty"`
 	// Shadow plans for new jobs to start in shadow mode.
 	Shadow bool `json:"shadow,omitempty"`
+	// Edits marks objects of the files as edits of the given revisions, as in PUT /v1/jobs.
+	Edits []model.Revision `json:"edits,omitempty"`
 }
 
 // JobFile is the name and content of a file.
@@ -28,10 +30,19 @@ type JobFile struct {
 	Text string `json:"text"`
 }
 
-// PrintJob is a request to format a job as a job file.
+// PrintJob is a request to format one object as a job file. The object may be incomplete: even its required fields can
+// be left out here.
 type PrintJob struct {
-	// Job is the job to format as HCL. It may be incomplete: even the required fields of a job can be left out here.
-	Job model.JobSpec `json:"job"`
+	// Job is the job to format, unless the request has another object.
+	Job model.JobSpec `json:"job,omitzero"`
+	// Receiver is the receiver to format. The file gives it exactly the events in on.
+	Receiver *model.ReceiverSpec `json:"receiver,omitempty"`
+	// Pool is the pool to format.
+	Pool *model.PutPool `json:"pool,omitempty"`
+	// Calendar is the calendar to format.
+	Calendar *model.WorkCalendar `json:"calendar,omitempty"`
+	// JSON requests a file in JSON instead of HCL.
+	JSON bool `json:"json,omitempty"`
 }
 
 // Plan describes the changes that applying job files would make.
@@ -44,6 +55,9 @@ type Plan struct {
 	Receivers []model.ReceiverResult `json:"receivers,omitempty"`
 	// Declared lists the planned result for each calendar and executor app, and for the defaults of each namespace.
 	Declared []model.DeclaredResult `json:"declared,omitempty"`
+	// Changes lists the attributes that would change in the pools, receivers and calendars. It is set only by POST
+	// /v1/plan.
+	Changes []ObjectChanges `json:"changes,omitempty"`
 	// Warnings lists messages about likely mistakes that do not prevent applying the files.
 	Warnings []string `json:"warnings,omitempty"`
 	// Apply is the request body with which PUT /v1/jobs applies exactly this plan. It is set only if the request has
@@ -88,9 +102,9 @@ type PlannedJob struct {
 	Shadow bool `json:"shadow,omitempty"`
 }
 
-// SpecChange is a difference in one attribute of a job.
+// SpecChange is a difference in one attribute of a job or another object.
 type SpecChange struct {
-	// Path is the path of the attribute within the job.
+	// Path is the path of the attribute within the object.
 	Path string `json:"path"`
 	// Old is the previous value. It is omitted if the attribute was not set.
 	Old any `json:"old,omitempty"`

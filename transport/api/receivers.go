@@ -15,6 +15,8 @@ type Receiver struct {
 	Spec model.ReceiverSpec `json:"spec"`
 	// To is the destination of the messages: the scheme and host of the URL, the mail server, or the command.
 	To string `json:"to"`
+	// Accepts lists the events that a receiver of this kind can get.
+	Accepts []string `json:"accepts"`
 	model.ReceiverStatus
 }
 
@@ -41,7 +43,7 @@ type ReceiverRevision struct {
 	// Spec is the whole definition of the receiver. "(redacted)" stands for the stored value of a secret.
 	Spec model.ReceiverSpec `json:"spec"`
 	// Revision identifies the stored definition on which the edit is based. The edit fails with a conflict if that
-	// definition or the cluster's leader has changed since.
+	// definition has changed since.
 	Revision string `json:"revision"`
 }
 

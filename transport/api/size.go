@@ -29,8 +29,8 @@ func (p *PutJobs) Command(jobs *model.PutJobs) (model.Opcode, any) {
 	file := model.ApplyFile{Pools: p.Pools, PutJobs: *jobs}
 	receivers := model.ApplyReceivers{Receivers: p.Receivers, File: file}
 	switch {
-	case len(p.Calendars)+len(p.Defaults)+len(p.Apps) > 0 || p.Shadow:
-		return model.OpApplyDeclared, &model.ApplyDeclared{Calendars: p.Calendars, Defaults: p.Defaults, Apps: p.Apps, Rest: receivers}
+	case len(p.Calendars)+len(p.Defaults)+len(p.Apps)+len(p.Edits) > 0 || p.Shadow:
+		return model.OpApplyDeclared, &model.ApplyDeclared{Calendars: p.Calendars, Defaults: p.Defaults, Apps: p.Apps, Expect: p.Edits, Rest: receivers}
 	case len(p.Receivers) > 0:
 		return model.OpApplyReceivers, &receivers
 	case len(p.Pools) > 0:

@@ -185,8 +185,8 @@ func TestDeclarationsAreCountedFirst(t *testing.T) {
 func TestPrint(t *testing.T) {
 	w, _ := secured(t)
 	job := withSecrets("hunter2").Jobs[0]
-	if file := answer[api.JobFile](t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 200); !strings.Contains(file.Text, `secret = "(redacted)"`) {
-		t.Errorf("want the job with a mask:\n%s", file.Text)
+	if file := answer[api.JobFile](t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 200); !strings.Contains(file.Text, `secret = "hunter2"`) {
+		t.Errorf("want the job with the secret that was sent:\n%s", file.Text)
 	}
 	job.Tasks[0].Command, job.Tasks[0].Exprs = strings.Repeat("${expr.0}", 10_000), []model.Expr{{Source: strings.Repeat("x", 10_000)}}
 	wantError(t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 413, api.CodeTooLarge)

@@ -48,7 +48,7 @@ func TestEditOfAReceiverKeepsItsSecrets(t *testing.T) {
 			w, _ := secured(t)
 			edit := w.openReceiver(t, c.stored)
 			want := w.editedReceiver()
-			if diff := cmp.Diff(*want.Redacted(), edit.Spec); diff != "" {
+			if diff := cmp.Diff(*want.Explicit().Redacted(), edit.Spec); diff != "" {
 				t.Errorf("the receiver is not masked: %s", diff)
 			}
 			c.change(&edit.Spec)

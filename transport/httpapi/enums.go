@@ -105,6 +105,7 @@ var fieldEnums = map[string][]string{
 	"model.Param.type":            model.Choices("type"),
 	"model.Placing.placement":     model.Choices("placement"),
 	"model.ReceiverResult.kind":   model.ReceiverKinds(),
+	"model.ObjectKey.kind":        model.EditableKinds(),
 	"model.ReceiverSpec.except":   model.ImpliedEvents(),
 	"model.ReceiverSpec.kind":     model.ReceiverKinds(),
 	"model.ReceiverSpec.language": languages,

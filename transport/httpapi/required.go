@@ -24,6 +24,7 @@ var requiredInRequests = map[string][]string{
 	"model.JobKey":        {"namespace", "name"},
 	"model.JobSpec":       {"name", "tasks"},
 	"model.Notify":        {"kind", "on"},
+	"model.ObjectKey":     {"kind", "name"},
 	"model.OtherJob":      {"job"},
 	"model.Param":         {"name"},
 	"model.Poll":          {"every", "timeout"},

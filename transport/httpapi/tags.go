@@ -12,7 +12,7 @@ type tag struct {
 // tags lists the tags in the order in which documentation shows them.
 var tags = []tag{
 	{"jobs", "Apply, inspect, pause and delete jobs, and manage their versions.",
-		"/v1/jobs /v1/pause /v1/resume /v1/dry-run /v1/print /v1/assist /v1/plan /v1/import /v1/defaults /v1/inventory"},
+		"/v1/jobs /v1/pause /v1/resume /v1/dry-run /v1/print /v1/parse /v1/assist /v1/plan /v1/import /v1/defaults /v1/inventory"},
 	{"runs", "Start, inspect, cancel and retry runs, and read their output.",
 		"/v1/runs /v1/commands /v1/outdated-runs /v1/jobs/{name}/run /v1/jobs/{name}/call"},
 	{"executors", "List the XXL-JOB executors that run handlers inside applications, and manage their apps.", "/v1/executors /v1/executor-apps"},

@@ -20,6 +20,7 @@ func changeAndRollBack(succeed func(method, path string, body any) *httptest.Res
 	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{Text: jobFile("told")}}})
 	succeed("POST", "/v1/dry-run", api.PutJobs{Jobs: []model.JobSpec{due}})
 	succeed("POST", "/v1/print", api.PrintJob{Job: due})
+	succeed("POST", "/v1/parse", api.PlanRequest{Files: []api.JobFile{{Name: "a.hcl", Text: `pool "db" { limit = 1 }`}}})
 	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("told", "other"), due}})
 	succeed("POST", "/v1/jobs/told/rollback", nil)
 	succeed("GET", "/v1/upcoming?step=10m&group=job", nil)

@@ -90,16 +90,16 @@ func (p *printer) receiver(r *model.ReceiverSpec) {
 }
 
 func (p *printer) destination(r *model.ReceiverSpec) {
-	p.template("url", r.URL.String(), secrets)
-	p.template("secret", r.Secret.String(), secrets)
-	p.template("routing_key", r.RoutingKey.String(), secrets)
+	p.template("url", r.URL.Reveal(), secrets)
+	p.template("secret", r.Secret.Reveal(), secrets)
+	p.template("routing_key", r.RoutingKey.Reveal(), secrets)
 	p.table("headers", r.Headers, secrets)
 	p.Text("server", r.Server)
 	p.Text("tls", r.TLS)
 	p.Text("from", r.From)
 	p.List("to", r.To)
 	p.Text("username", r.Username)
-	p.template("password", r.Password.String(), secrets)
+	p.template("password", r.Password.Reveal(), secrets)
 	p.Text("command", r.Command)
 	p.List("args", r.Args)
 	p.Text("user", r.User)

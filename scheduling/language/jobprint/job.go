@@ -187,7 +187,7 @@ func (p *printer) notify(n *model.Notify) {
 	p.Block(header("notify", n.Kind), func() {
 		p.List("on", n.On)
 		p.template("url", n.URL, secrets)
-		p.template("secret", n.Secret.String(), secrets)
+		p.template("secret", n.Secret.Reveal(), secrets)
 		p.Text("secret_file", n.SecretFile)
 		p.Text("command", n.Command)
 		p.List("args", n.Args)

@@ -2,7 +2,7 @@
 // the inverse of package jobspec.
 //
 // The result has no variables, local values or comments, because a spec does not keep them. Strings stay plain text,
-// whatever they contain. Secrets that are stored in a spec are written as [model.RedactedSecret].
+// whatever they contain. Secrets that are stored in a spec are written as [model.RedactedSecret], except in a draft.
 //
 // Printing never fails and does not validate, so that the parser can report the problems of an incomplete spec. A few
 // valid specs have no exact form in HCL, such as a string that is not in Unicode's form NFC; [Reproduces] detects them.
@@ -37,10 +37,10 @@ type printer struct {
 }
 
 // HCL returns the file in HCL, formatted as by "rota fmt".
-func (f File) HCL() string { return f.hcl(&printer{}) }
+func (f File) HCL() string { return f.redacted().hcl(&printer{}) }
 
-// Draft is like HCL, for jobs that a person is writing. It leaves the #! line of a script in effect, which HCL does not,
-// because a stored job ignores that line.
+// Draft is like HCL, for objects that a person is writing. It keeps the secrets that the person has entered. It also leaves
+// the #! line of a script in effect, which HCL does not, because a stored job ignores that line.
 func (f File) Draft() string { return f.hcl(&printer{draft: true}) }
 
 func (f File) hcl(p *printer) string {
@@ -67,7 +67,10 @@ func (f File) hcl(p *printer) string {
 }
 
 // JSON returns the file in JSON, which is exact for every spec.
-func (f File) JSON() string {
+func (f File) JSON() string { return f.redacted().DraftJSON() }
+
+// DraftJSON is like JSON, but keeps the secrets.
+func (f File) DraftJSON() string {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetIndent("", "  ")
@@ -92,17 +95,30 @@ func (f File) applied() File {
 	return f
 }
 
-// asWritten returns a copy without secrets, and without the copies of calendars that the cluster adds to schedules.
-func (f File) asWritten() File {
+// redacted returns a copy without secrets.
+func (f File) redacted() File {
 	f.Defaults, f.Receivers, f.Jobs = slices.Clone(f.Defaults), slices.Clone(f.Receivers), slices.Clone(f.Jobs)
 	for i := range f.Defaults {
 		f.Defaults[i] = f.Defaults[i].Redacted()
 	}
 	for i := range f.Receivers {
-		f.Receivers[i] = *f.Receivers[i].Explicit().Redacted()
+		f.Receivers[i] = *f.Receivers[i].Redacted()
 	}
 	for i := range f.Jobs {
-		job := f.Jobs[i].Redacted().WithDrivers()
+		f.Jobs[i] = *f.Jobs[i].Redacted()
+	}
+	return f
+}
+
+// asWritten returns a copy whose receivers name all their events, and without the copies of calendars that the cluster
+// adds to schedules.
+func (f File) asWritten() File {
+	f.Receivers, f.Jobs = slices.Clone(f.Receivers), slices.Clone(f.Jobs)
+	for i := range f.Receivers {
+		f.Receivers[i] = *f.Receivers[i].Explicit()
+	}
+	for i := range f.Jobs {
+		job := f.Jobs[i].WithDrivers()
 		job.Schedules = slices.Clone(job.Schedules)
 		for n := range job.Schedules {
 			job.Schedules[n].Calendar, job.Schedules[n].Pins = nil, nil

@@ -8,24 +8,20 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// attributesOf spreads a spec out: each attribute that is no block, by a path as
-// in the job file.
-func attributesOf(spec *model.JobSpec) (map[string]json.RawMessage, error) {
-	text, err := json.Marshal(withSources(spec))
+// attributesOf returns each attribute of an object that is not a block, by its path in a job file.
+func attributesOf(object any) (map[string]json.RawMessage, error) {
+	text, err := json.Marshal(object)
 	if err != nil {
-		return nil, fmt.Errorf("compare the versions of job %s: %w", spec.Key(), err)
+		return nil, err
 	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.UseNumber()
 	var tree map[string]any
 	if err := decoder.Decode(&tree); err != nil {
-		return nil, fmt.Errorf("compare the versions of job %s: %w", spec.Key(), err)
+		return nil, err
 	}
 	attributes := map[string]json.RawMessage{}
-	if err := spread("", tree, attributes); err != nil {
-		return nil, fmt.Errorf("compare the versions of job %s: %w", spec.Key(), err)
-	}
-	return attributes, nil
+	return attributes, spread("", tree, attributes)
 }
 
 // withSources returns a copy of a spec whose strings contain the source of each expression instead of its number.
@@ -46,7 +42,7 @@ func withSources(spec *model.JobSpec) *model.JobSpec {
 var blockNames = map[string]string{
 	"tasks": "task", "schedules": "schedule", "params": "param", "blackout": "blackout", "constraints": "constraint",
 	"affinities": "affinity", "spreads": "spread", "pools": "pool", "notify": "notify", "receivers": "receiver",
-	"triggers": "trigger", "files": "file",
+	"triggers": "trigger", "files": "file", "quiet": "quiet",
 }
 
 func spread(prefix string, value any, into map[string]json.RawMessage) error {

@@ -4,6 +4,7 @@ package jobdiff
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -16,15 +17,28 @@ import (
 // Compare returns what differs between two versions of a job, in the order of the paths. Of a secret it
 // says only that it has changed.
 func Compare(before, after *model.JobSpec) ([]api.SpecChange, error) {
-	old, err := attributesOf(before.Redacted())
-	if err != nil {
-		return nil, err
+	return compare(withSources(before.Redacted()), withSources(after.Redacted()), hiddenChanges(before, after))
+}
+
+// CompareObjects is like [Compare] for pools, calendars, and receivers without their secrets. secrets names the attributes
+// whose secrets differ.
+func CompareObjects(before, after any, secrets []string) ([]api.SpecChange, error) {
+	changes, err := compare(before, after, nil)
+	for _, name := range secrets {
+		if !slices.ContainsFunc(changes, func(c api.SpecChange) bool { return c.Path == name }) {
+			changes = append(changes, secretChange(name))
+		}
 	}
-	now, err := attributesOf(after.Redacted())
-	if err != nil {
-		return nil, err
+	return changes, err
+}
+
+// compare adds the attributes in which two objects differ to changes, and sorts them.
+func compare(before, after any, changes []api.SpecChange) ([]api.SpecChange, error) {
+	old, badOld := attributesOf(before)
+	now, badNew := attributesOf(after)
+	if err := cmp.Or(badOld, badNew); err != nil {
+		return nil, fmt.Errorf("compare two versions: %w", err)
 	}
-	changes := hiddenChanges(before, after)
 	for path, v := range old {
 		if next, both := now[path]; !both {
 			changes = append(changes, api.SpecChange{Path: path, Old: v})

@@ -12,8 +12,6 @@ import (
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
-
-	edits receiverEdits
 }
 
 // review returns the consequences of a command that has been applied or tried.

@@ -15,9 +15,12 @@ import (
 // ones, and then with rota's own. The notify blocks of a namespace are an admin's, so the caller's rights are checked before
 // those are added.
 func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpec, error) {
-	jobs, sent := slices.Clone(put.Jobs), defaultsByNamespace(put)
+	jobs, sent, edited := slices.Clone(put.Jobs), defaultsByNamespace(put), editedKeys(put, model.KindJob)
 	for i := range jobs {
 		d := cmp.Or(sent[jobs[i].Namespace], v.Defaults(jobs[i].Namespace))
+		if key := jobs[i].Key(); edited[key] && sent[key.Namespace] == nil {
+			d = defaultsForEdit(v, currentVersion(v, key))
+		}
 		if d != nil {
 			own := d.Defaults
 			own.Notify = nil
@@ -34,6 +37,15 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 		jobs[i] = *jobs[i].WithDefaults()
 	}
 	return jobs, nil
+}
+
+// defaultsForEdit returns the defaults of a job's namespace that the job already has, or nil if the namespace has none.
+func defaultsForEdit(v *fsm.View, stored *model.JobVersion) *model.NamespaceDefaults {
+	d := v.Defaults(stored.Namespace)
+	if d == nil {
+		return nil
+	}
+	return &model.NamespaceDefaults{Namespace: d.Namespace, Defaults: *d.KeptBy(stored.ExplicitSpec())}
 }
 
 // withoutInherited returns a stored job without the notify blocks that it would get from its namespace.

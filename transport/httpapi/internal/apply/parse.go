@@ -38,7 +38,7 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 	opt.Limits = jobFileLimits
 	opt.IsStored = func(spec *model.JobSpec) bool {
 		stored := currentVersion(v, spec.Key())
-		return stored != nil && stored.ExplicitSpec().ResultsFrom(spec, v.Defaults(spec.Namespace))
+		return stored != nil && stored.ExplicitSpec().ResultsFrom(spec, defaultsForEdit(v, stored))
 	}
 	content, diags := jobspec.Decode(sources, opt)
 	if !diags.HasErrors() {
@@ -46,8 +46,8 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 	}
 	if !diags.HasErrors() {
 		return api.PutJobs{
-			Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, Calendars: content.Calendars, Defaults: content.Defaults, Apps: content.Apps,
-			Sources: content.Sources,
+			Jobs: append([]model.JobSpec{}, content.Jobs...), Pools: content.Pools, Receivers: content.Receivers, Calendars: content.Calendars, Defaults: content.Defaults,
+			Apps: content.Apps, Sources: content.Sources,
 		}, nil
 	}
 	var problems []api.Diagnostic

@@ -44,10 +44,32 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, with
 	if err != nil {
 		return err
 	}
+	plan.Changes, err = objectChanges(a.View(r), &command.request, &tried)
+	if err != nil {
+		return err
+	}
 	if withBody {
 		plan.Apply = &put // it holds nothing but what the caller has sent
 	}
 	return respond.JSON(w, http.StatusOK, plan)
+}
+
+// ParseJobs serves POST /v1/parse.
+func (a *API) ParseJobs(w http.ResponseWriter, r *http.Request) error {
+	put, err := a.filesOf(r)
+	if err != nil {
+		return err
+	}
+	return respond.JSON(w, http.StatusOK, contentOf(put))
+}
+
+// contentOf returns the objects of parsed files, in the form that POST /v1/print accepts.
+func contentOf(put api.PutJobs) api.PutJobs {
+	put.Sources = nil
+	for i := range put.Receivers {
+		put.Receivers[i] = withAllEvents(put.Receivers[i])
+	}
+	return put
 }
 
 // filesOf reads the job files of a plan.
@@ -68,9 +90,6 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	if err := a.Parsing(r, func() { put, diagnostics = parseFiles(a.View(r), &files, ns) }); err != nil {
 		return put, err
 	}
-	if put.Jobs == nil {
-		put.Jobs = []model.JobSpec{}
-	}
-	put.Shadow = files.Shadow
+	put.Shadow, put.Edits = files.Shadow, files.Edits
 	return put, respond.Refused(diagnostics)
 }

@@ -15,26 +15,44 @@ import (
 // maxPrintBytes bounds the body of a request to print a job. A job file of more than 4 MiB could not be applied.
 const maxPrintBytes = 4 << 20
 
-// PrintJob serves POST /v1/print. The job need not be valid: a plan of the text reports its problems by line.
+// PrintJob serves POST /v1/print. The object need not be valid: a plan of the text reports its problems by line.
 func (a *API) PrintJob(w http.ResponseWriter, r *http.Request) error {
 	var body api.PrintJob
 	r.Body = http.MaxBytesReader(w, r.Body, maxPrintBytes)
 	if err := decode.Body(r, &body); err != nil {
 		return err
 	}
-	job := &body.Job
-	job.Namespace = cmp.Or(job.Namespace, model.DefaultNamespace)
-	if err := checkPrintable(job); err != nil {
+	if err := checkPrintable(&body.Job); err != nil {
 		return err
 	}
+	name, draft := draftOf(&body)
 	var file api.JobFile
 	err := a.Parsing(r, func() {
-		file = api.JobFile{Name: job.Name + ".hcl", Text: jobprint.File{Jobs: []model.JobSpec{*job}}.Draft()}
+		if body.JSON {
+			file = api.JobFile{Name: name + ".json", Text: draft.DraftJSON()}
+		} else {
+			file = api.JobFile{Name: name + ".hcl", Text: draft.Draft()}
+		}
 	})
 	if err != nil {
 		return err
 	}
 	return respond.JSON(w, http.StatusOK, file)
+}
+
+// draftOf returns the name of the object of a request, and a file with that object.
+func draftOf(body *api.PrintJob) (string, jobprint.File) {
+	switch {
+	case body.Receiver != nil:
+		return body.Receiver.Name, jobprint.File{Receivers: []model.ReceiverSpec{*body.Receiver.WithEvents(body.Receiver.On)}}
+	case body.Pool != nil:
+		return body.Pool.Name, jobprint.File{Pools: []model.PutPool{*body.Pool}}
+	case body.Calendar != nil:
+		body.Calendar.Namespace = cmp.Or(body.Calendar.Namespace, model.DefaultNamespace)
+		return body.Calendar.Name, jobprint.File{Calendars: []model.WorkCalendar{*body.Calendar}}
+	}
+	body.Job.Namespace = cmp.Or(body.Job.Namespace, model.DefaultNamespace)
+	return body.Job.Name, jobprint.File{Jobs: []model.JobSpec{body.Job}}
 }
 
 // checkPrintable refuses a job that would take too much time or memory to print. Each use of an expression is replaced

@@ -51,10 +51,6 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	}
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put)
-	if len(put.Receivers) > 0 && !dry {
-		a.edits.writing.Lock()
-		defer a.edits.writing.Unlock()
-	}
 	return withFreshPins(func() error {
 		_, answer, err := a.applyPut(w, r, &put, authorOf(r), dry)
 		if err != nil {
@@ -75,7 +71,14 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	if err := cmp.Or(checkCounts(sent), authorize(sent)); err != nil {
 		return nil, err
 	}
-	put := new(withStoredSecrets(v, *sent, readOnly))
+	put := new(*sent)
+	if err := checkEdits(v, put); err != nil {
+		return nil, err
+	}
+	if err := keepEditedSecrets(caller, v, put); err != nil {
+		return nil, err
+	}
+	*put = withStoredSecrets(v, *put, readOnly)
 	if err := cmp.Or(checkReceivers(put.Receivers), checkDeclared(v, put), checkApps(v, put.Apps)); err != nil {
 		return nil, err
 	}
@@ -83,6 +86,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	if err != nil {
 		return nil, err
 	}
+	leaveToLog(v, put)
 	keepJobSecrets(v, put, jobs, readOnly)
 	keepOmittedDrivers(v, jobs)
 	if err := fillAfterTimezones(v, jobs); err != nil {
