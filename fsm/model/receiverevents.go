@@ -59,14 +59,14 @@ func (r *ReceiverSpec) HasDefaultEvents() bool {
 	return r.SameEvents(&ReceiverSpec{Kind: r.Kind, On: ReceiverKindOf(r.Kind).Default})
 }
 
-// AcceptedEvents returns the events that a receiver of this kind can get.
-func (k *ReceiverKind) AcceptedEvents() []string {
+// acceptedEvents returns the events that a receiver of this kind can get.
+func (k *ReceiverKind) acceptedEvents() []string {
 	return slices.DeleteFunc(slices.Concat(JobEvents(), ClusterEvents()), func(event string) bool { return !k.Takes(event) })
 }
 
 // receiverEvents checks on and except.
 func (v *validator) receiverEvents(r *ReceiverSpec) {
-	v.someOf("on", r.On, ReceiverKindOf(r.Kind).AcceptedEvents())
+	v.someOf("on", r.On, ReceiverKindOf(r.Kind).acceptedEvents())
 	v.someOf("except", r.Except, ImpliedEvents())
 	if both := slices.IndexFunc(r.Except, func(event string) bool { return slices.Contains(r.On, event) }); both >= 0 {
 		v.add("except", "%q is also in on: remove it from one of them", r.Except[both])

@@ -21,7 +21,7 @@ func TestReceiverGetsExactlyTheChosenEvents(t *testing.T) {
 		defaults := &ReceiverSpec{Namespace: DefaultNamespace, Name: "ops", Kind: name, On: kind.Default}
 		choices := [][]string{kind.Default, defaults.Events(), {}}
 		for range 100 {
-			choices = append(choices, slices.DeleteFunc(kind.AcceptedEvents(), func(string) bool { return random.IntN(8) == 0 }))
+			choices = append(choices, slices.DeleteFunc(kind.acceptedEvents(), func(string) bool { return random.IntN(8) == 0 }))
 		}
 		for _, chosen := range choices {
 			r := defaults.WithEvents(chosen)

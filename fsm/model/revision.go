@@ -52,9 +52,9 @@ func (r Revision) Check(current string) error {
 	case current == r.Revision:
 		return nil
 	case r.Revision == "":
-		return fmt.Errorf("%w: %s already exists: choose another name, or edit it", ErrConflict, r.ObjectKey)
+		return Reason("object_exists").Wrap(fmt.Errorf("%w: %s already exists: choose another name, or edit it", ErrConflict, r.ObjectKey), r.Name)
 	case current == "":
-		return fmt.Errorf("%w: %s has been deleted since you read it", ErrConflict, r.ObjectKey)
+		return Reason("object_deleted").Wrap(fmt.Errorf("%w: %s has been deleted since you read it", ErrConflict, r.ObjectKey), r.Name)
 	}
-	return fmt.Errorf("%w: %s has changed since you read it: read it again, and repeat your edit", ErrConflict, r.ObjectKey)
+	return Reason("object_changed").Wrap(fmt.Errorf("%w: %s has changed since you read it: read it again, and repeat your edit", ErrConflict, r.ObjectKey), r.Name)
 }

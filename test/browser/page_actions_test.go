@@ -285,7 +285,7 @@ func testApply(t *testing.T, s *site) {
 		tab.Type(text)
 	}
 
-	// The editor follows the job until something is typed, and then warns of a later version. No key is lost.
+	// The editor follows the job until something is typed, and then reports a later version. No key is lost.
 	tab.Back()
 	s.apply(fmt.Sprintf(nightly, "edited", 3))
 	tab.ClickText("a", "Edit as HCL")
@@ -294,7 +294,11 @@ func testApply(t *testing.T, s *site) {
 	tab.Press(strings.Split("abcdefghijklmnopqrstuvwxyz", "")...)
 	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
 	s.apply(fmt.Sprintf(nightly, "edited", 4))
-	tab.WaitText(".plan", "You started editing version 2. Saving will replace version 3")
+	tab.ClickText("button", reapply)
+	tab.WaitText(".plan", "must declare this object")
+	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
+	tab.ClickText("button", "Discard changes")
+	tab.WaitText(".cm-content", "30 4")
 
 	// The column counts characters as people see them, where the editor counts halves of them.
 	wrong := `job "edited" {` + "\n" + `  task "main" { /* 👨‍👩‍👧 */ comand = "x" }` + "\n}\n"
@@ -323,14 +327,14 @@ func testApply(t *testing.T, s *site) {
 	for _, at := range append([]time.Time{plan.TimeChange.OldNext.Time(), plan.TimeChange.NewNext.Time()}, plan.Next...) {
 		want = append(want, at.UTC().Format(time.RFC3339))
 	}
-	if got := Eval[[]string](tab, `[...document.querySelectorAll(".plan :is(tbody th, time)")].map(e => e.dateTime ?? e.textContent)`); len(plan.Next) != 5 || !slices.Equal(got, want) {
+	if got := Eval[[]string](tab, `[...document.querySelectorAll(".plan :is(.changes code, time)")].map(e => e.dateTime ?? e.textContent)`); len(plan.Next) != 5 || !slices.Equal(got, want) {
 		t.Errorf("the page plans %q, rota plan %q", got, want)
 	}
 	if versions := decoded[api.List[api.JobVersion]](t, s.rota("history", "edited", "-o", "json")).Items; len(versions) != 3 {
 		t.Errorf("%d versions before Save", len(versions))
 	}
 	tab.Click(".save")
-	tab.WaitText(".saved", "Version 4")
+	tab.WaitText(".toast", "Saved")
 	if r := s.CLI(s.node, "plan", s.file(changed)); r.Code != 0 {
 		t.Errorf("after Save the file still differs: %s", r.Stdout)
 	}

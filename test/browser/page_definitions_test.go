@@ -65,8 +65,9 @@ func (s *site) editDefinition(tab *Tab, name, edited, listed string, list ...str
 	tab.Back()
 	tab.ClickText(".heading a", "Edit")
 	tab.WaitText(".plan[aria-busy=false]", "Nothing would change")
+	tab.ClickText("a", "Edit as HCL")
 	fillIn(tab, ".cm-content", edited)
-	saveEditor(tab)
+	saveForm(tab)
 	s.await(listed, append(list, "-o", "json")...)
 }
 
@@ -83,11 +84,12 @@ func (s *site) editReceiver(tab *Tab) {
 		s.apply(fmt.Sprintf("receiver \"webhook\" \"ops\" {\nurl = %q\nheaders = { X-Key = %q }\non = [\"late\"]\ntimeout = \"7s\"\n}", hook.URL+"/old", key))
 	}
 	open := func() {
-		tab.ClickText(".row-actions button", "Edit")
-		fillIn(tab, "dialog [name=on]", "missed, slow")
+		tab.ClickText(".row-actions a", "Edit")
+		tab.WaitText(".plan[aria-busy=false]", "Nothing would change")
 	}
 	expect := func(want string) {
-		tab.WaitFor("the dialog has closed", `!document.querySelector("dialog[open]")`)
+		saveForm(tab)
+		tab.WaitText("main h1", "Receivers")
 		s.rota("notify", "test", "ops")
 		if got := <-requests; got != want {
 			s.t.Errorf("the receiver has sent %q, want %q", got, want)
@@ -96,20 +98,18 @@ func (s *site) editReceiver(tab *Tab) {
 	define("first")
 	s.show(tab, "/ui/receivers")
 	open()
-	if problems := tab.Axe(); len(problems) > 0 {
-		s.t.Errorf("the dialog has problems: %q", problems)
-	}
-	keepPictures(tab, "edit-receiver")
+	tab.ClickText("label", "A run is late")
+	tab.WaitText(".plan", "Choose at least one event")
+	tab.ClickText("label", "A run is missed")
+	tab.ClickText("label", "A run is slow")
+	checkAppearance(s.t, tab, "edit-receiver")
 	define("second")
-	tab.Click("dialog [type=submit]")
-	tab.WaitText("dialog .notice", "has changed since you opened")
-	tab.Press("Escape")
-	open()
-	tab.Press("Enter")
+	tab.ClickText("button", reapply)
 	expect("/old second")
 	open()
-	fillIn(tab, "dialog [name=url]", hook.URL+"/new ")
-	tab.Press("Enter")
+	fillIn(tab, "[name=url]", hook.URL+"/new ")
+	tab.WaitText(".plan[aria-busy=false] .changes", "url has a new secret value")
+	expectEval(s.t, tab, `JSON.stringify([sessionStorage, localStorage]).includes("/new")`, false)
 	expect("/new second")
 	s.await(`(?s)"missed",\s+"slow".*"timeout": "7s"`, "receivers", "-o", "json")
 }

@@ -147,10 +147,10 @@ func (s *site) editJobFromGit(tab *Tab) {
 	fillIn(tab, "[name=description]", "lost")
 	tab.WaitText(".plan[aria-busy=false] .changes", "lost")
 	s.rota("apply", s.file(fmt.Sprintf(fromGit, 20)))
-	tab.WaitText(".notice.bad", "changed or deleted after you opened it")
+	tab.WaitText(".plan .notice", "A newer version was saved")
 	tab.WaitFor("Save is off", `document.querySelector(".save").ariaDisabled == "true"`)
 	keepPicture(tab, "form-conflict")
-	tab.ClickText("button", "Discard my changes and reload")
+	tab.ClickText("button", "Discard changes")
 	tab.WaitText(".review pre", "= 20")
 	fillIn(tab, "[name=description]", "edited")
 	tab.WaitText(".plan[aria-busy=false] .changes", "edited")
@@ -161,7 +161,7 @@ func (s *site) editJobFromGit(tab *Tab) {
 	s.show(tab, "/ui/edit")
 	fillIn(tab, "[name=name]", "nightly")
 	fillIn(tab, "[name=command]", "true")
-	tab.WaitText(".plan", "already exists")
+	tab.WaitText(".plan", "already in use")
 }
 
 func (s *site) editJobWithVariables(tab *Tab) {
@@ -173,7 +173,7 @@ func (s *site) editJobWithVariables(tab *Tab) {
 				user    = "nobody"
 			}
 		}`))
-	s.show(tab, "/ui/apply?job=web/greet")
+	s.show(tab, "/ui/edit?job=web/greet&view=hcl")
 	tab.WaitText(".cm-content", `["hello"]`)
 	tab.WaitText(".plan[aria-busy=false]", "Nothing would change")
 }

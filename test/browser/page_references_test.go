@@ -35,18 +35,12 @@ func (s *site) typeReferences(tab *Tab) {
 
 	tab.ClickText("a", "Edit as HCL")
 	tab.WaitText(".cm-content", `--day=${params.day}`)
-	saveEditor(tab)
+	saveForm(tab)
 	run := s.start("report")
 	s.awaitRun(run, "succeeded")
 	if got, want := s.rota("logs", run, "task2"), "--day=monday MONDAY shell ${params.day} report"; !strings.Contains(got, want) {
 		s.t.Errorf("the task has printed %q, want %q", got, want)
 	}
-}
-
-func saveEditor(tab *Tab) {
-	tab.t.Helper()
-	tab.Click(".save[aria-disabled=false]")
-	tab.WaitText(".plan", "Saved")
 }
 
 const mixedTexts = `job "mixed" {

@@ -391,7 +391,7 @@ func testBadAddresses(t *testing.T, s *scene, _ []view) {
 		"/ui/jobs/default/backup/schedule?year=1":      "1971",
 		"/ui/jobs/default/backup/versions?from=7&to=8": "no version 8",
 		"/ui/cron?expr=61+*+*+*+*":                     "minute",
-		"/ui/apply?job=nothing":                        "not found",
+		"/ui/edit?job=nothing":                         "not found",
 	} {
 		tab.Open(s.base + path)
 		tab.WaitText("main", want)

@@ -19,7 +19,8 @@ type Definition struct {
 	Content PutJobs `json:"content"`
 	// DefaultTimezone is the time zone that an edit of a job gets from the defaults of its namespace, if any.
 	DefaultTimezone string `json:"default_timezone,omitempty"`
-	// Accepts lists the events that a receiver of this kind can get. It is set only for a receiver.
+	// Accepts lists the events that a receiver of this kind can get. It is omitted if the kind accepts all events, and
+	// for other objects.
 	Accepts []string `json:"accepts,omitempty"`
 }
 

@@ -15,8 +15,8 @@ type Receiver struct {
 	Spec model.ReceiverSpec `json:"spec"`
 	// To is the destination of the messages: the scheme and host of the URL, the mail server, or the command.
 	To string `json:"to"`
-	// Accepts lists the events that a receiver of this kind can get.
-	Accepts []string `json:"accepts"`
+	// Accepts lists the events that a receiver of this kind can get. It is omitted if the kind accepts all events.
+	Accepts []string `json:"accepts,omitempty"`
 	model.ReceiverStatus
 }
 

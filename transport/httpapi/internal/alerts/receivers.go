@@ -25,7 +25,7 @@ func (a *API) ListReceivers(r *http.Request) (pipeline.Reader, error) {
 		Keep:       func(r *model.Receiver) bool { return named(r.Spec.Name) },
 		Namespaced: true,
 		Item: func(_ *fsm.View, r *model.Receiver) (api.Receiver, uint64) {
-			accepts := model.ReceiverKindOf(r.Spec.Kind).AcceptedEvents()
+			accepts := model.ReceiverKindOf(r.Spec.Kind).Events
 			return api.Receiver{Spec: *r.Spec.Explicit().Redacted(), To: r.Spec.Destination(), Accepts: accepts, ReceiverStatus: r.ReceiverStatus}, r.ModifyIndex
 		},
 	}.Read(r)

@@ -58,7 +58,7 @@ func (a *API) GetDefinition(kind string) func(*http.Request) (pipeline.Reader, e
 func (a *API) definitionOf(r *http.Request, v *fsm.View, key model.ObjectKey) (api.Definition, error) {
 	definition := api.Definition{Revision: model.Revision{ObjectKey: key, Revision: v.Revision(key)}}
 	if definition.Revision.Revision == "" {
-		return definition, fmt.Errorf("%s: %w", key, model.ErrNotFound)
+		return definition, model.Reason("no_object").Wrap(fmt.Errorf("%s: %w", key, model.ErrNotFound), key.Name)
 	}
 	switch key.Kind {
 	case model.KindJob:
@@ -66,7 +66,7 @@ func (a *API) definitionOf(r *http.Request, v *fsm.View, key model.ObjectKey) (a
 			definition.DefaultTimezone = d.Timezone
 		}
 	case model.KindReceiver:
-		definition.Accepts = model.ReceiverKindOf(v.Receiver(key.Key()).Spec.Kind).AcceptedEvents()
+		definition.Accepts = model.ReceiverKindOf(v.Receiver(key.Key()).Spec.Kind).Events
 	}
 	err := a.Parsing(r, func() { definition.File, definition.Content = storedFile(v, key) })
 	return definition, err

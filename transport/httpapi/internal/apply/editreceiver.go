@@ -71,9 +71,10 @@ func keepEditedSecrets(caller *auth.Caller, v *fsm.View, put *api.PutJobs) error
 		kept := spec.ChangesFrom(&sent)
 		redirected := slices.DeleteFunc(spec.ChangesFrom(stored), keepsDestination)
 		if len(kept) > 0 && len(redirected) > 0 && !caller.IsAdmin() {
-			return respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: "+
+			refusal := respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: "+
 				"enter %s again, or apply the receiver from a job file",
 				caller.Subject(), respond.Few(redirected), respond.Few(kept))
+			return model.Reason("secrets_redirected").Wrap(refusal, respond.Few(redirected), respond.Few(kept))
 		}
 		put.Receivers[i] = spec
 	}

@@ -11,14 +11,16 @@ export function load(area: Area, name: string): unknown {
   }
 }
 
-/** Keeps a value if the browser allows it and has room. `undefined` removes it. */
-export function store(area: Area, name: string, value: unknown): void {
+/** Keeps a value if the browser allows it and has room, and reports whether it did. `undefined` removes it. */
+export function store(area: Area, name: string, value: unknown): boolean {
   try {
     if (value === undefined) window[area].removeItem(`rota.${name}`);
     else window[area].setItem(`rota.${name}`, JSON.stringify(value));
+    return true;
   } catch {
     // The value then lasts until the page is reloaded, when the one before must not pass for it.
     if (value !== undefined) store(area, name, undefined);
+    return false;
   }
 }
 

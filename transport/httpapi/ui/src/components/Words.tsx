@@ -105,7 +105,13 @@ export function OutcomeCause({ of, job }: { of: Outcome; job: JobId }) {
 }
 
 /** The failed tasks of a run that its own failure does not name, each in a paragraph. */
-export function OtherFailures({ of: { other_failures: others = [], omitted_failures: omitted }, job }: { of: Outcome; job: JobId }) {
+export function OtherFailures({
+  of: { other_failures: others = [], omitted_failures: omitted },
+  job,
+}: {
+  of: Outcome;
+  job: JobId;
+}) {
   return (
     <>
       {others.map(({ failure, error_line: line }) => (

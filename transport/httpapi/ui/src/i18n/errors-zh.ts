@@ -51,6 +51,13 @@ const byReason: Record<string, string> = {
   param_too_short: "敏感参数 {1} 的值至少需要 {2} 字节，否则无法在输出中隐藏",
   param_sensitive: "参数 {1} 是敏感参数，不能用于回填；请逐个时间启动运行，或让作业读取机密",
 
+  // Edits.
+  no_object: "{1} 不存在，可能已被删除",
+  object_exists: "名称 {1} 已被使用；请换一个名称",
+  object_deleted: "{1} 在打开之后已被删除",
+  object_changed: "{1} 在打开之后已被修改；请将更改应用到新版本",
+  secrets_redirected: "只有管理员可以在更改 {1} 的同时保留已存的机密；请重新输入 {2}",
+
   // Runs.
   no_run: "运行 {1} 不存在或已不再保留",
   run_overlaps: "作业 {1} 的运行 {2} 尚未结束，重叠策略不允许再启动一次；请等待它结束，或取消它",

@@ -6,6 +6,7 @@ import type alerts from "./zh/alerts.json";
 import type apply from "./zh/apply.json";
 import type cluster from "./zh/cluster.json";
 import type common from "./zh/common.json";
+import type edit from "./zh/edit.json";
 import type executors from "./zh/executors.json";
 import type form from "./zh/form.json";
 import type jobs from "./zh/jobs.json";
@@ -23,6 +24,7 @@ export type Text =
   | keyof typeof apply
   | keyof typeof cluster
   | keyof typeof common
+  | keyof typeof edit
   | keyof typeof executors
   | keyof typeof form
   | keyof typeof jobs

@@ -30,13 +30,14 @@ export const Name = ({ id }: { id: string }) => (
   </strong>
 );
 
-/** The last column of a table, with the buttons of each row. */
-export const actionColumn = <T,>(actionsOf: (row: T) => Action[]): Column<T> => ({
+/** The last column of a table, with the buttons of each row. `first` precedes the buttons. */
+export const actionColumn = <T,>(actionsOf: (row: T) => Action[], first?: (row: T) => ComponentChildren): Column<T> => ({
   title: t("Actions"),
   head: <Unseen>{t("Actions")}</Unseen>,
   width: 180,
   cell: (row) => (
     <span class="row-actions">
+      {first?.(row)}
       {actionsOf(row).map((action) => (
         <ActionButton key={action.verb} action={action} />
       ))}

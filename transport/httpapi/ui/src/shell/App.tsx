@@ -42,7 +42,7 @@ const pages = new Map<string, () => JSX.Element>([
   ["secrets", () => whenLoaded(({ Secrets }) => <Secrets />)],
   ["tokens", () => whenLoaded(({ Tokens }) => <Tokens />)],
   ["apply", () => whenLoaded(({ Apply }) => <Apply />)],
-  ["edit", () => whenLoaded(({ Form }) => <Form />)],
+  ["edit", () => whenLoaded(({ Edit }) => <Edit />)],
   ["cron", () => whenLoaded(({ Cron }) => <Cron />)],
 ]);
 

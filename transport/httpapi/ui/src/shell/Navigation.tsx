@@ -6,19 +6,23 @@ import { asset } from "../base";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import icon from "../icon.svg";
-import { path } from "../router";
+import { param, path } from "../router";
 import { isOffered, linkOf, sections, type Section } from "./sections";
 import { overlay } from "./shortcuts";
 
 /** The sections of the pages that have no entry of their own. */
-const parents: Partial<Record<string, string>> = { "/ui/edit": "/ui/jobs", "/ui/tasks": "/ui/runs" };
+const parents: Partial<Record<string, string>> = { "/ui/tasks": "/ui/runs" };
+
+/** The editor belongs to the section of the object that it edits. */
+const editedSection = () =>
+  `/ui/${["receiver", "pool", "calendar"].find((kind) => param(kind) || param("new") === kind) ?? "job"}s`;
 
 const isUnused = ({ feature }: Section) => !!feature && !inventory.value?.features.includes(feature);
 
 export function Navigation() {
   useInventoryUpdates();
   const [showUnused, setShowUnused] = useState(false);
-  const shown = parents[path.value] ?? path.value;
+  const shown = path.value === "/ui/edit" ? editedSection() : (parents[path.value] ?? path.value);
   const current = sections.findLast((section) => shown.startsWith(section.path));
   const nav = useRef<HTMLElement>(null);
   useEffect(() => {

@@ -1,5 +1,6 @@
 // Pages that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
 
+export { Edit } from "../edit/Edit";
 export { Secrets } from "../pages/access/Secrets";
 export { Tokens } from "../pages/access/Tokens";
 export { Receivers } from "../pages/alerts/Receivers";
@@ -13,7 +14,6 @@ export { Pool, Pools } from "../pages/definitions/Pools";
 export { Events } from "../pages/Events";
 export { Executors } from "../pages/Executors";
 export { Failures } from "../pages/failures/Failures";
-export { Form } from "../pages/form/Form";
 export { Job } from "../pages/job/Job";
 export { Ledger } from "../pages/ledger/Ledger";
 export { MyJobs } from "../pages/MyJobs";

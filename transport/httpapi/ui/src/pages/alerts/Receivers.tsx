@@ -9,12 +9,13 @@ import { PagedTable, usePagedList } from "../../components/paging";
 import type { Column } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
+import { EditLink } from "../../edit/EditLink";
 import { count, t, word } from "../../i18n/i18n";
 import { param } from "../../router";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter } from "../lists";
-import { editReceiver } from "./editReceiver";
 import { newReceiver } from "./newReceiver";
+import { receiverKind } from "./ReceiverForm";
 
 const idOf = ({ spec: { namespace = "default", name } }: Receiver) => jobId({ namespace, name });
 
@@ -27,7 +28,6 @@ function actionsOf(receiver: Receiver): Action[] {
     if (!delivered) throw new ApiError(t("The test message was not delivered: {error}", { error }));
   };
   return [
-    editReceiver(label, path(), receiver.spec.every ? { to: "administer" } : { to: "apply", namespace }),
     {
       verb: t("Test"),
       body: <p>{t("Sends a test message to {to}.", { to: receiver.to })}</p>,
@@ -37,10 +37,14 @@ function actionsOf(receiver: Receiver): Action[] {
       verb: t("Delete"),
       dangerous: true,
       body: <p>{t("The receiver gets no more notifications. It cannot be deleted while a job names it.")}</p>,
-      targets: [{ name: label, requires: { to: "apply", namespace }, perform: () => send("DELETE", path()) }],
+      targets: [{ name: label, requires: receiverKind.requires(receiver.spec), perform: () => send("DELETE", path()) }],
     },
   ];
 }
+
+const editLink = (receiver: Receiver) => (
+  <EditLink of={{ receiver: idOf(receiver) }} requires={receiverKind.requires(receiver.spec)} plain />
+);
 
 const stateOf = ({ failures, withheld, messages }: Receiver) =>
   failures ? "failing" : withheld ? "withheld" : messages > 0 ? "ok" : "unused";
@@ -57,7 +61,7 @@ const receiverColumns = (): Column<Receiver>[] => [
   { title: t("Waiting"), width: 80, show: "minor", cell: ({ pending }) => count(pending) },
   { title: t("Last delivery"), width: 180, show: "minor", cell: (receiver) => <Time at={receiver.sent_at} /> },
   { title: t("Jobs"), width: 80, show: "wide", cell: ({ jobs }) => count(jobs) },
-  { ...actionColumn(actionsOf), width: 210 },
+  { ...actionColumn(actionsOf, editLink), width: 210 },
 ];
 
 const notificationColumns = (): Column<Notification>[] => [

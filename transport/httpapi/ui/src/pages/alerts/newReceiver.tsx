@@ -1,13 +1,12 @@
-// Creates a receiver with its default events. Its other settings need a job file.
+// Creates a receiver with its default events. Its other settings can be edited afterwards.
 
 import { useState } from "preact/hooks";
 import { field, type Action } from "../../actions/ActionDialog";
 import { Field, Select } from "../../actions/fields";
-import { ApiError, send } from "../../api/client";
-import type { PutAnswer } from "../../api/schema";
+import { send } from "../../api/client";
 import { t } from "../../i18n/i18n";
 import { NamespaceField } from "../lists";
-import { Destination, enteredAttributes } from "./destination";
+import { destinationOf, valueOf } from "./destination";
 
 function KindAndDestination() {
   const [kind, setKind] = useState("slack");
@@ -29,16 +28,18 @@ function KindAndDestination() {
         value={kind}
         onChange={(event) => setKind(event.currentTarget.value)}
       />
-      <Destination key={kind} kind={kind} />
+      {destinationOf(kind).map(({ masked, ...input }) => (
+        <Field key={`${kind} ${input.name}`} {...input} class={masked ? "masked" : undefined} spellcheck={false} />
+      ))}
     </>
   );
 }
 
 async function create(form: FormData, namespace = field(form, "namespace").trim()): Promise<void> {
-  const receiver = { ...enteredAttributes(form), namespace, name: field(form, "name").trim(), kind: field(form, "kind") };
-  const body = { jobs: [], receivers: [receiver] };
-  const tried = await send<PutAnswer>("POST", "/v1/dry-run", body);
-  if (!tried.receivers?.[0]?.created) throw new ApiError(t("A receiver with this name already exists. Choose another name."));
+  const [name, kind] = [field(form, "name").trim().normalize(), field(form, "kind")];
+  const destination = Object.fromEntries(destinationOf(kind).map((one) => [one.name, valueOf(one.name, field(form, one.name))]));
+  const key = { namespace: namespace.normalize() || "default", name };
+  const body = { jobs: [], receivers: [{ ...destination, ...key, kind }], edits: [{ ...key, kind: "receiver", revision: "" }] };
   await send("PUT", "/v1/jobs", body);
 }
 

@@ -3,6 +3,7 @@ import type {
   DeclaredResult,
   Diagnostic,
   ImportNote,
+  ObjectChanges,
   Plan,
   PlannedJob,
   PoolResult,
@@ -99,7 +100,13 @@ function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
   );
 }
 
-function Receivers({ of = [] }: { of?: ReceiverResult[] }) {
+/** The changes to one pool, receiver or calendar. */
+function ChangesOf({ kind, namespace, name, among = [] }: Omit<ObjectChanges, "changes"> & { among?: ObjectChanges[] }) {
+  const found = among.find((one) => one.kind === kind && one.namespace === namespace && one.name === name);
+  return found ? <Changes changes={found.changes} /> : null;
+}
+
+function Receivers({ of = [], changes }: { of?: ReceiverResult[]; changes?: ObjectChanges[] }) {
   return (
     <>
       {of.slice(0, maxShown).map((receiver) => (
@@ -107,14 +114,14 @@ function Receivers({ of = [] }: { of?: ReceiverResult[] }) {
           <h3>
             <Badge state={actionOf(receiver)} /> {t("Receiver {name}, {kind}", { name: jobId(receiver), kind: receiver.kind })}
           </h3>
-          {receiver.attributes && <small>{receiver.attributes.join(", ")}</small>}
+          <ChangesOf {...receiver} kind="receiver" among={changes} />
         </section>
       ))}
     </>
   );
 }
 
-function Declared({ of = [] }: { of?: DeclaredResult[] }) {
+function Declared({ of = [], changes }: { of?: DeclaredResult[]; changes?: ObjectChanges[] }) {
   return (
     <>
       {of.slice(0, maxShown).map(({ kind, namespace, name = "", ...result }) => (
@@ -127,6 +134,7 @@ function Declared({ of = [] }: { of?: DeclaredResult[] }) {
                 ? t("Executor app {name}", { name: jobId({ namespace, name }) })
                 : t("Defaults for namespace {namespace}", { namespace })}
           </h3>
+          {kind === "calendar" && <ChangesOf kind={kind} namespace={namespace} name={name} among={changes} />}
         </section>
       ))}
     </>
@@ -163,10 +171,11 @@ export function PlanView({ plan }: { plan: Plan }) {
           <h3>
             <Badge state={actionOf(pool)} /> {t("Pool {name}, limit {n}", { name: pool.name, n: pool.limit })}
           </h3>
+          <ChangesOf kind="pool" name={pool.name} among={plan.changes} />
         </section>
       ))}
-      <Receivers of={plan.receivers} />
-      <Declared of={plan.declared} />
+      <Receivers of={plan.receivers} changes={plan.changes} />
+      <Declared of={plan.declared} changes={plan.changes} />
       {jobs.slice(0, maxShown).map((job) => (
         <Planned key={jobId(job.job)} job={job} zone={zoneOf(job)} />
       ))}

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ApiError, asApiError, send } from "../../api/client";
 import { isPassing, restAfter, retryAfter } from "../../api/query";
-import type { Plan } from "../../api/schema";
+import type { Plan, Revision } from "../../api/schema";
 import { t } from "../../i18n/i18n";
 import { onChange } from "../../live/live";
 import { url } from "../../urls";
@@ -12,6 +12,8 @@ export interface Draft {
   text: string;
   variables: string;
   shadow?: boolean;
+  /** The stored objects that the text edits. */
+  edits?: Revision[];
 }
 
 interface Planned {
@@ -25,14 +27,19 @@ interface Planned {
 const planAfter = 400;
 const gatherFor = 1000;
 
-async function planOf({ name, text, variables, shadow }: Draft, namespace: string): Promise<Plan> {
+async function planOf({ name, text, variables, shadow, edits }: Draft, namespace: string): Promise<Plan> {
   const { values, bad } = parseVariables(variables);
   if (bad) throw new ApiError(t("Line {n} of the variables must have the form NAME=VALUE.", { n: bad }), 400);
-  return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values, shadow });
+  return send("POST", url("/v1/plan", { namespace, with_body: true }), {
+    files: [{ name, text }],
+    variables: values,
+    shadow,
+    edits,
+  });
 }
 
-/** Plans a draft, one request at a time, and again when jobs, pools or the leader change. `request` identifies the draft. */
-export function usePlan({ name, text, variables, shadow }: Draft, namespace: string): Planned & { request: string } {
+/** Plans a draft, one request at a time, and again when the cluster changes. `request` identifies the draft. */
+export function usePlan({ name, text, variables, shadow, edits }: Draft, namespace: string): Planned & { request: string } {
   const [planned, setPlanned] = useState<Planned>({ answered: "" });
   const [round, setRound] = useState(0);
   const asking = useRef({ busy: false, missed: false, took: 0 });
@@ -43,7 +50,7 @@ export function usePlan({ name, text, variables, shadow }: Draft, namespace: str
       setRound((n) => n + 1);
     };
     return onChange(
-      () => ({ on: ["job", "pool", "leader"] }),
+      () => ({ on: ["job", "pool", "audit", "leader"] }),
       () => (timer ||= setTimeout(again, Math.max(gatherFor, restAfter(asking.current.took)))),
     );
   }, []);
@@ -52,14 +59,14 @@ export function usePlan({ name, text, variables, shadow }: Draft, namespace: str
     const timer = setTimeout(() => setRound((n) => n + 1), retryAfter);
     return () => clearTimeout(timer);
   }, [planned]);
-  const request = JSON.stringify([name, text, variables, shadow, namespace]);
+  const request = JSON.stringify([{ name, text, variables, shadow, edits }, namespace]);
   useEffect(() => {
     const state = asking.current;
     const ask = () => {
       if ((state.missed = state.busy)) return;
       state.busy = true;
       const since = performance.now();
-      void planOf({ name, text, variables, shadow }, namespace)
+      void planOf(...(JSON.parse(request) as [Draft, string]))
         .then(
           (plan) => setPlanned({ answered: request, plan }),
           (error: unknown) => setPlanned({ answered: request, error: asApiError(error) }),
@@ -72,6 +79,6 @@ export function usePlan({ name, text, variables, shadow }: Draft, namespace: str
     };
     const timer = setTimeout(ask, planAfter);
     return () => clearTimeout(timer);
-  }, [request, name, text, variables, shadow, namespace, round]);
+  }, [request, round]);
   return { ...planned, request };
 }

@@ -5,10 +5,11 @@ import { Loading, Notice, Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import type { Column } from "../../components/Table";
 import { Words } from "../../components/Words";
+import { EditLink } from "../../edit/EditLink";
 import { count, t } from "../../i18n/i18n";
-import { calendarApi, calendarPage, jobId, jobLabel, splitJob, url } from "../../urls";
+import { calendarApi, calendarPage, jobId, jobLabel, splitJob } from "../../urls";
 import { namespaceFilter, NamespaceFilter } from "../lists";
-import { Absent, Definition, EditLink, Users } from "./parts";
+import { Absent, Definition, DeleteButton, Users } from "./parts";
 
 const nameLink = (id: string) => (
   <a class="name" href={calendarPage(id)} title={id}>
@@ -27,16 +28,13 @@ const columns = (): Column<ListedCalendar>[] => [
 export function Calendars() {
   const list = usePagedList<ListedCalendar>("/v1/calendars", namespaceFilter(), { on: ["audit"] });
   return (
-    <Page title={t("Calendars")}>
+    <Page
+      title={t("Calendars")}
+      actions={<EditLink of={{ new: "calendar" }} requires={{ to: "apply" }} label={t("New calendar")} />}
+    >
       <p class="description">{t("A calendar defines working days and holidays. A schedule refers to it with only_on.")}</p>
       <NamespaceFilter />
-      <PagedTable
-        label={t("Calendars")}
-        list={list}
-        columns={columns()}
-        keyOf={jobId}
-        empty={t("There are no calendars. Define one with a calendar block in a job file.")}
-      />
+      <PagedTable label={t("Calendars")} list={list} columns={columns()} keyOf={jobId} empty={t("There are no calendars.")} />
     </Page>
   );
 }
@@ -45,7 +43,13 @@ export function Calendar({ id }: { id: string }) {
   const answer = useQuery<CalendarDetails>(calendarApi(id), { on: ["audit"] });
   const { namespace, name } = splitJob(id);
   const { calendar, file } = answer.data ?? {};
-  const edit = file && <EditLink to={url("/ui/apply", { calendar: id })} requires={{ to: "apply", namespace }} />;
+  const requires = { to: "apply", namespace } as const;
+  const edit = file && (
+    <>
+      <EditLink of={{ calendar: id }} requires={requires} />
+      <DeleteButton name={jobLabel(id)} path={calendarApi(id)} requires={requires} after="/ui/calendars" />
+    </>
+  );
   return (
     <Page title={t("Calendar {name}", { name: jobLabel(id) })} actions={edit}>
       <Absent of={answer} text={t("This calendar does not exist. It may have been deleted.")} />

@@ -4,9 +4,12 @@ import type { Pool as ApiPool, PoolDetails, PoolList } from "../../api/schema";
 import { Meter } from "../../components/Meter";
 import { Facts, Failure, Loading, Page } from "../../components/Page";
 import { Table, type Column } from "../../components/Table";
+import { EditLink } from "../../edit/EditLink";
 import { count, t } from "../../i18n/i18n";
 import { poolApi, poolPage, url } from "../../urls";
-import { Absent, Definition, EditLink, Users } from "./parts";
+import { Absent, Definition, DeleteButton, Users } from "./parts";
+
+const requires = { to: "administer" } as const;
 
 /** The count includes the jobs of all namespaces, which an isolated caller could not open. */
 const jobCount = ({ name, jobs }: ApiPool) =>
@@ -29,7 +32,7 @@ const columns = (): Column<ApiPool>[] => [
 export function Pools() {
   const pools = useQuery<PoolList>("/v1/pools?per_page=1000", { on: ["pool"] });
   return (
-    <Page title={t("Pools")} fill>
+    <Page title={t("Pools")} actions={<EditLink of={{ new: "pool" }} requires={requires} label={t("New pool")} />} fill>
       <p class="description">
         {t("A pool limits how many of the tasks that use it run at the same time, across all jobs and nodes.")}
       </p>
@@ -40,7 +43,7 @@ export function Pools() {
         columns={columns()}
         rows={pools.data?.items ?? (pools.error && [])}
         keyOf={({ name }) => name}
-        empty={!pools.error && t("There are no pools. Define one with a pool block in a job file.")}
+        empty={!pools.error && t("There are no pools.")}
       />
     </Page>
   );
@@ -49,7 +52,12 @@ export function Pools() {
 export function Pool({ name }: { name: string }) {
   const answer = useQuery<PoolDetails>(poolApi(name), { on: ["pool"] });
   const { pool, file } = answer.data ?? {};
-  const edit = pool && <EditLink to={url("/ui/apply", { pool: name })} requires={{ to: "administer" }} />;
+  const edit = pool && (
+    <>
+      <EditLink of={{ pool: name }} requires={requires} />
+      <DeleteButton name={name} path={poolApi(name)} requires={requires} after="/ui/pools" />
+    </>
+  );
   return (
     <Page title={t("Pool {name}", { name })} actions={edit}>
       <Absent of={answer} text={t("This pool does not exist. It may have been deleted.")} />

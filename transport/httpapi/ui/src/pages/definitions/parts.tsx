@@ -1,27 +1,30 @@
 // Parts that the pages of pools and calendars share.
 
-import { denial, type Right } from "../../api/identity";
+import { ActionButton, type Action } from "../../actions/ActionDialog";
+import { send } from "../../api/client";
+import type { Right } from "../../api/identity";
 import { useQuery, type Answer } from "../../api/query";
 import type { Job, JobFile, JobList } from "../../api/schema";
-import { Icon } from "../../components/Icon";
 import { JobLink } from "../../components/Links";
 import { Card, Failure, Notice } from "../../components/Page";
 import { Table, timeWidth, type Column } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { t } from "../../i18n/i18n";
+import { navigate } from "../../router";
 import { jobId, url } from "../../urls";
 import { Editor } from "../apply/Editor";
 import { JobState } from "../Jobs";
 
-/** A link to the editor. There is none for a caller who could not save. */
-export function EditLink({ to, requires }: { to: string; requires: Right }) {
-  if (denial(requires)) return null;
-  return (
-    <a class="button" href={to}>
-      <Icon name="edit" />
-      {t("Edit")}
-    </a>
-  );
+/** Deletes a pool or a calendar, and opens the list `after`. The node refuses while a job uses the object. */
+export function DeleteButton({ name, path, requires, after }: { name: string; path: string; requires: Right; after: string }) {
+  const action: Action = {
+    verb: t("Delete"),
+    dangerous: true,
+    body: <p>{t("This cannot be undone. It is refused while a job uses it.")}</p>,
+    targets: [{ name, requires, perform: () => send("DELETE", path) }],
+    onDone: () => navigate(after),
+  };
+  return <ActionButton action={action} />;
 }
 
 /** Says why an object is not shown. Links in the audit log can outlive their objects. */

@@ -19,7 +19,8 @@ export function SharedCause({ jobs }: { jobs: Pick<FailedJob, "namespace" | "job
   const [first] = jobs;
   if (!first?.failure) return <>{t("No cause was recorded")}</>;
   const { failure, error_line: line } = first;
-  if (failure.kind === "exit" && line) return <span class="error-line">{commonText(jobs.map((job) => job.error_line ?? ""))}</span>;
+  if (failure.kind === "exit" && line)
+    return <span class="error-line">{commonText(jobs.map((job) => job.error_line ?? ""))}</span>;
   if (jobs.length > 1) return <>{t("Lost with node {node}", { node: failure.node ?? "" })}</>;
   return <OutcomeCause of={{ failure }} job={jobId(first)} />;
 }

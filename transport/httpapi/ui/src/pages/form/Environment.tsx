@@ -1,8 +1,9 @@
 import { useState } from "preact/hooks";
+import { Check, Input, useRestored } from "../../edit/fields";
+import { removeAt, replaceAt } from "../../edit/lists";
 import { t } from "../../i18n/i18n";
-import { Check, Input, TaskText } from "./fields";
-import { removeAt, replaceAt } from "./spec";
 import type { TaskProps } from "./Tasks";
+import { TaskText } from "./TaskText";
 
 /** A variable. If `secret` is set, `value` is the name of a secret. */
 interface Row {
@@ -23,10 +24,12 @@ function rowOf([name, value]: [string, string], key: number): Row {
 /** Edits the environment variables of a task. An empty row is ignored. */
 export function Environment({ task, change }: TaskProps) {
   const [rows, setRows] = useState(() => Object.entries(task.env ?? {}).map(rowOf));
+  const restored = useRestored(task.env, (env = {}) => env);
   const update = (next: Row[]) => {
     setRows(next);
     const named = next.filter(({ name, value, secret }) => name && (!secret || secretName.test(value)));
-    change({ env: Object.fromEntries(named.map(({ name, value, secret }) => [name, secret ? `\${secrets.${value}}` : value])) });
+    const env = Object.fromEntries(named.map(({ name, value, secret }) => [name, secret ? `\${secrets.${value}}` : value]));
+    change({ env: restored(env) });
   };
   const add = () => setRows([...rows, { name: "", value: "", secret: false, key: (rows.at(-1)?.key ?? 0) + 1 }]);
   return (

@@ -2,10 +2,11 @@ import { useId, useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { NodeList } from "../../api/schema";
 import { Card } from "../../components/Page";
+import { Check, Input, Item, Select, useRestored } from "../../edit/fields";
+import { removeAt, replaceAt } from "../../edit/lists";
 import { t } from "../../i18n/i18n";
-import type { Constraint } from "./draft";
-import { Check, Input, Item, Select, type SectionProps } from "./fields";
-import { acceptedValues, accepting, removeAt, replaceAt } from "./spec";
+import { acceptedValues, accepting } from "./spec";
+import type { Constraint, SectionProps } from "./types";
 
 const labelPrefix = "label.";
 
@@ -21,9 +22,11 @@ function Rule({ rule, change }: { rule: Constraint; change: (change: Constraint)
   const id = useId();
   const nodes = useQuery<NodeList>("/v1/nodes?per_page=1000").data?.items ?? [];
   const values = acceptedValues(rule);
-  const [typed, setTyped] = useState(values?.join(", "));
+  const [typed, setTyped] = useState(values?.join(", ") ?? "");
   const { attribute = "" } = rule;
   const key = attribute.startsWith(labelPrefix) ? attribute.slice(labelPrefix.length) : undefined;
+  const [lastKey, setLastKey] = useState(key ?? "");
+  const restored = useRestored<Constraint>({ operator: rule.operator, value: rule.value, values: rule.values }, acceptedValues);
   if (!values || (key === undefined && attribute !== "name")) {
     return (
       <p class="wide">
@@ -34,7 +37,11 @@ function Rule({ rule, change }: { rule: Constraint; change: (change: Constraint)
   }
   const type = (text: string) => {
     setTyped(text);
-    change(accepting(text));
+    change(restored(accepting(text)));
+  };
+  const typeKey = (text: string) => {
+    setLastKey(text.trim());
+    change({ attribute: labelPrefix + text.trim() });
   };
   return (
     <>
@@ -43,7 +50,7 @@ function Rule({ rule, change }: { rule: Constraint; change: (change: Constraint)
         name="node-attribute"
         value={key === undefined ? "name" : labelPrefix}
         options={{ name: t("Name"), [labelPrefix]: t("Label") }}
-        onChange={(attribute) => change({ attribute })}
+        onChange={(by) => change({ attribute: by === labelPrefix ? labelPrefix + lastKey : by })}
       />
       {key !== undefined && (
         <Input
@@ -52,7 +59,7 @@ function Rule({ rule, change }: { rule: Constraint; change: (change: Constraint)
           list={`${id}-keys`}
           value={key}
           error={key ? undefined : t("Required")}
-          onChange={(key) => change({ attribute: labelPrefix + key.trim() })}
+          onChange={typeKey}
         />
       )}
       <Input
@@ -105,7 +112,7 @@ export function Placement({ spec: { constraints = [], workspace }, change, probl
           <Check
             label={t("Share a workspace between the tasks")}
             checked={workspace}
-            onChange={(workspace) => change({ workspace })}
+            onChange={(on) => change({ workspace: on || undefined })}
           />
           <small>{t("Each run gets an empty working directory on one node. Its tasks must run as the same user.")}</small>
         </div>

@@ -1,26 +1,29 @@
 import { useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
-import type { CronTimes, NamespaceDefaultsList } from "../../api/schema";
+import type { CronTimes, Definition, NamespaceDefaultsList } from "../../api/schema";
 import { Card, Empty, Labels } from "../../components/Page";
+import { CheckList, Duration, Input, Item, Select, useRestored, weekdayLabel } from "../../edit/fields";
+import { removeAt, replaceAt } from "../../edit/lists";
 import { language, t } from "../../i18n/i18n";
-import { dateText, dayTimeText } from "../../time/format";
+import { dayTimeText } from "../../time/format";
 import { knownZone } from "../../time/wallclock";
 import { url } from "../../urls";
-import type { JobSpec, Schedule } from "./draft";
-import { Check, Checks, Duration, Input, Item, Select, type SectionProps } from "./fields";
 import { cronOf, parseSchedule, weekdays, type Parts, type Repeat } from "./repeat";
-import { removeAt, replaceAt, toggled } from "./spec";
+import { fallbackZone, parking } from "./spec";
+import type { JobSpec, Schedule, SectionProps } from "./types";
 
 const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
 
-/** Its empty zone means the zone of the job, else of the namespace's defaults, else of the browser. */
-export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: "" });
-
-export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** It has the zone of the browser, unless it gets one from its job or from the defaults of its namespace. */
+export const newSchedule = (): Schedule => ({
+  cron: "0 9 * * *",
+  parked: { timezone: Intl.DateTimeFormat().resolvedOptions().timeZone },
+});
 
 /** The zone that a schedule without one gets from its job or from the defaults of its namespace. `unknown` says why the defaults are missing. */
-export function useInheritedZone({ timezone, namespace = "" }: JobSpec): { zone?: string; unknown: string } {
-  const { data, error } = useQuery<NamespaceDefaultsList>(url("/v1/defaults", { per_page: 1000 }));
+export function useInheritedZone({ timezone, namespace = "" }: JobSpec, stored?: Definition): { zone?: string; unknown: string } {
+  const { data, error } = useQuery<NamespaceDefaultsList>(stored ? null : url("/v1/defaults", { per_page: 1000 }));
+  if (stored) return { zone: timezone ?? stored.default_timezone, unknown: "" };
   const own = data?.items.find((defaults) => defaults.namespace === (namespace || "default"));
   return { zone: timezone ?? own?.timezone, unknown: data ? "" : (error?.message ?? t("Loading…")) };
 }
@@ -49,11 +52,20 @@ function Preview({ spec, schedule, zone }: { spec: JobSpec; schedule: Schedule; 
 
 function Fields({ schedule, zone, change }: { schedule: Schedule; zone: string; change: (change: Schedule) => void }) {
   const [{ repeat, ...parts }, setChoice] = useState(() => parseSchedule(schedule));
+  // One choice has several spellings, such as "0 9 * * *" and "00 09 * * *".
+  const restored = useRestored(schedule.cron, (cron) => {
+    const choice = parseSchedule({ cron });
+    return choice.repeat === "cron" ? cron : cronOf(choice.repeat, choice);
+  });
   const choose = (next: Partial<Parts>, how = repeat) => {
     setChoice({ ...parts, ...next, repeat: how });
-    const cron = how === "cron" ? (schedule.cron ?? "") : cronOf(how, { ...parts, ...next });
-    const cleared = { at: undefined, every: undefined, from: undefined, cron: undefined };
-    change(how === "interval" ? { ...cleared, every: "1h", day_match: undefined } : { ...cleared, cron });
+    const [interval, at] = [how === "interval", how === "at"];
+    const timing = parking(schedule, { every: interval, from: interval, at, day_match: !interval && !at });
+    // An expression that was typed is parked. Any other one follows from the parts.
+    const typed = repeat === "cron" ? schedule.cron : schedule.parked?.cron;
+    const chosen = () => restored(cronOf(how, { ...parts, ...next }));
+    const cron = interval || at ? undefined : how === "cron" ? (typed ?? schedule.cron ?? "") : chosen();
+    change({ ...timing, cron, every: interval ? (timing.every ?? "1h") : undefined, parked: { ...timing.parked, cron: typed } });
   };
   const repeats = {
     daily: t("Every day"),
@@ -61,7 +73,7 @@ function Fields({ schedule, zone, change }: { schedule: Schedule; zone: string; 
     monthly: t("Every month"),
     interval: t("At an interval"),
     cron: t("Cron expression"),
-    ...(repeat === "at" && { at: t("At fixed times") }),
+    ...((schedule.at ?? schedule.parked?.at) && { at: t("At fixed times") }),
   };
   return (
     <>
@@ -90,27 +102,21 @@ function Fields({ schedule, zone, change }: { schedule: Schedule; zone: string; 
         list="zones"
         placeholder={zone}
         value={schedule.timezone}
-        onChange={(timezone) => change({ timezone })}
+        onChange={(timezone) => change({ timezone: timezone || undefined })}
       />
       {repeat === "weekly" && (
-        <Checks label={t("Days of the week")}>
-          {weekdays.map((day, i) => (
-            <Check
-              key={day}
-              label={dateText(`2024-01-0${i + 1}`, { weekday: "short" })} // that week began on a Monday
-              checked={parts.days.includes(day)}
-              onChange={(on) => choose({ days: toggled(parts.days, day, on) })}
-            />
-          ))}
-        </Checks>
+        <CheckList
+          label={t("Days of the week")}
+          options={weekdays.map((day, i) => [day, weekdayLabel(i)])}
+          value={parts.days}
+          onChange={(days = []) => choose({ days })}
+        />
       )}
     </>
   );
 }
 
 export function Schedules({ spec, change, problemsOf, inherited }: SectionProps & { inherited?: string }) {
-  const zoneOf = ({ timezone }: Schedule) =>
-    timezone?.length ? timezone : (inherited ?? (timezone === "" ? browserZone : "UTC"));
   const { schedules = [] } = spec;
   const add = <button onClick={() => change({ schedules: [...schedules, newSchedule()] })}>{t("Add a schedule")}</button>;
   return (
@@ -125,7 +131,7 @@ export function Schedules({ spec, change, problemsOf, inherited }: SectionProps 
         >
           <Fields
             schedule={schedule}
-            zone={zoneOf(schedule)}
+            zone={fallbackZone(schedule, inherited)}
             change={(edit) => change({ schedules: replaceAt(schedules, i, edit) })}
           />
           {schedule.params && (
@@ -133,7 +139,9 @@ export function Schedules({ spec, change, problemsOf, inherited }: SectionProps 
               {t("Parameters")} <Labels of={schedule.params} />
             </div>
           )}
-          {schedule.cron && <Preview spec={spec} schedule={schedule} zone={zoneOf(schedule)} />}
+          {schedule.cron && (
+            <Preview spec={spec} schedule={schedule} zone={schedule.timezone ?? fallbackZone(schedule, inherited)} />
+          )}
         </Item>
       ))}
       <datalist id="zones">

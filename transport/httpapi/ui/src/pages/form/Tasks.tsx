@@ -1,23 +1,14 @@
 import { useState } from "preact/hooks";
 import { identity } from "../../api/identity";
 import { Card } from "../../components/Page";
+import { Check, CheckList, Duration, Input, Item, ListInput, NumberInput, Select, useRestored } from "../../edit/fields";
+import { removeAt, replaceAt } from "../../edit/lists";
 import { t } from "../../i18n/i18n";
 import { routingNames } from "../job/Handlers";
-import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
-import { Check, Checks, Duration, Input, Item, ListInput, Select, TaskText, type SectionProps } from "./fields";
-import {
-  capabilities,
-  driverChange,
-  freeName,
-  isRead,
-  removeAt,
-  renameTask,
-  replaceAt,
-  routingChange,
-  routingOf,
-  toggled,
-} from "./spec";
+import { capabilities, driverChange, freeName, isRead, parking, renameTask, routingChange, routingOf } from "./spec";
+import { TaskText } from "./TaskText";
+import type { SectionProps, TaskSpec } from "./types";
 
 /** An operator may only apply tasks that run as one of its users. */
 const ownUser = () => identity.value?.as?.[0];
@@ -60,19 +51,18 @@ function HandlerFields({ task, change }: TaskProps) {
   const { handler, shards } = task;
   const set = (fields: TaskSpec["handler"]) => change({ handler: { ...handler, ...fields } });
   const routings = routingNames();
+  const restored = useRestored(handler?.routing, (routing) => routingOf({ handler: { routing } }));
+  const route = (routing: string) => {
+    const next = routingChange(task, routing);
+    change(routing === "broadcast" ? next : { ...next, handler: { ...next.handler, routing: restored(routing) } });
+  };
   // A broadcast would replace the task's own shards, which the form does not show.
   if (shards && !shards.per_executor) delete routings.broadcast;
   return (
     <>
       <Input label={t("App")} name="app" value={handler?.app} onChange={(app) => set({ app })} />
       <Input label={t("Handler")} name="handler" value={handler?.name} onChange={(name) => set({ name })} />
-      <Select
-        label={t("Routing")}
-        name="routing"
-        value={routingOf(task)}
-        options={routings}
-        onChange={(routing) => change(routingChange(task, routing))}
-      />
+      <Select label={t("Routing")} name="routing" value={routingOf(task)} options={routings} onChange={route} />
       <TaskText label={t("Parameters")} name="params" rows={2} value={handler?.params} onChange={(params) => set({ params })} />
     </>
   );
@@ -81,23 +71,25 @@ function HandlerFields({ task, change }: TaskProps) {
 /** The values of shell that the server derives from the script, as in model.Task.HasDefaultShell. */
 const defaultShells = ["bash -euo pipefail", "#! line"];
 
+const shownShell = (shell = "") => (defaultShells.includes(shell) ? "" : shell);
+
 function ScriptFields({ task, change }: TaskProps) {
+  const [shell, setShell] = useState(shownShell(task.shell));
+  const restored = useRestored(task.shell, shownShell);
+  const typeShell = (typed: string) => {
+    setShell(typed);
+    change({ shell: restored(typed || undefined) });
+  };
   return (
     <>
-      <Input
-        label={t("Shell")}
-        name="shell"
-        placeholder={defaultShells[0]}
-        value={defaultShells.includes(task.shell ?? "") ? "" : task.shell}
-        onChange={(shell) => change({ shell: shell || undefined })}
-      />
+      <Input label={t("Shell")} name="shell" placeholder={defaultShells[0]} value={shell} onChange={typeShell} />
       <TaskText
         script
         label={t("Script")}
         name="command"
         rows={3}
         value={task.command}
-        onChange={(command) => change({ command, script_references: undefined })}
+        onChange={(command) => change({ command })}
       />
     </>
   );
@@ -105,7 +97,6 @@ function ScriptFields({ task, change }: TaskProps) {
 
 function Work({ task, change }: TaskProps) {
   const { http, container } = task;
-  const command = { name: "command", value: task.command, onChange: (command: string) => change({ command }) };
   if (http) {
     const methods = Object.fromEntries(["POST", "PUT", "PATCH", "DELETE", "GET"].map((method) => [method, method]));
     return (
@@ -115,7 +106,7 @@ function Work({ task, change }: TaskProps) {
           name="method"
           value={http.method ?? ""}
           options={{ "": t("Default"), ...methods }}
-          onChange={(method) => change({ http: { ...http, method } })}
+          onChange={(method) => change({ http: { ...http, method: method || undefined } })}
         />
         <TaskText label="URL" name="url" wide value={http.url} onChange={(url) => change({ http: { ...http, url } })} />
         <TaskText
@@ -129,7 +120,6 @@ function Work({ task, change }: TaskProps) {
           label={t("Expected response")}
           name="expected-body"
           wide
-          rows={http.expected_body?.includes("\n") ? 1 : undefined}
           hint={t("Optional. A regular expression that must match a part of the response's body.")}
           value={http.expected_body}
           onChange={(pattern) => change({ http: { ...http, expected_body: pattern || undefined } })}
@@ -151,7 +141,7 @@ function Work({ task, change }: TaskProps) {
           onChange={(image) => change({ container: { ...container, image } })}
         />
       )}
-      <TaskText {...command} label={t("Program")} wide />
+      <TaskText name="command" value={task.command} onChange={(command) => change({ command })} label={t("Program")} wide />
       <Arguments task={task} change={change} />
     </>
   );
@@ -159,17 +149,14 @@ function Work({ task, change }: TaskProps) {
 
 function Retries({ task, change }: TaskProps) {
   const { retry } = task;
-  const setAttempts = (typed: string) => change({ retry: typed ? { ...retry, attempts: Math.trunc(Number(typed)) } : undefined });
+  const setAttempts = (attempts?: number) => {
+    const next = parking(task, { retry: attempts !== undefined });
+    change(attempts === undefined ? next : { ...next, retry: { ...next.retry, attempts } });
+  };
   return (
     <>
       <Duration label={t("Timeout")} name="timeout" value={task.timeout} onChange={(timeout) => change({ timeout })} />
-      <Input
-        label={t("Attempts, including the first")}
-        name="attempts"
-        type="number"
-        value={retry?.attempts?.toString()}
-        onChange={setAttempts}
-      />
+      <NumberInput label={t("Attempts, including the first")} name="attempts" value={retry?.attempts} onChange={setAttempts} />
       {(retry?.attempts ?? 0) > 1 && (
         <Duration
           label={t("Wait before the first retry")}
@@ -183,7 +170,7 @@ function Retries({ task, change }: TaskProps) {
 }
 
 /** While the typed name is empty or belongs to another task, the dependencies keep the last name that was unique. */
-function Name({ spec, change, at }: Omit<SectionProps, "problemsOf"> & { at: number }) {
+function Name({ spec, change, at }: Pick<SectionProps, "spec" | "change"> & { at: number }) {
   const [typed, setTyped] = useState(spec.tasks?.[at]?.name ?? "");
   const usable = (name: string) => name !== "" && !spec.tasks?.some((other, i) => i !== at && other.name === name);
   const rename = (name: string) => {
@@ -255,26 +242,19 @@ export function Tasks({ spec, change, problemsOf }: SectionProps) {
                 <Check
                   label={t("Whoever requested the run cannot approve it.")}
                   checked={task.exclude_starter}
-                  onChange={(on) => edit({ exclude_starter: on })}
+                  onChange={(on) => edit({ exclude_starter: on || undefined })}
                 />
               </>
             )}
             {runsProcess(task) && <Environment task={task} change={edit} />}
 
             {tasks.length > 1 && (
-              <Checks label={t("Starts after")}>
-                {tasks.map(
-                  ({ name = "" }, n) =>
-                    n !== i && (
-                      <Check
-                        key={n}
-                        label={name}
-                        checked={task.depends_on?.includes(name)}
-                        onChange={(on) => edit({ depends_on: toggled(task.depends_on, name, on) })}
-                      />
-                    ),
-                )}
-              </Checks>
+              <CheckList
+                label={t("Starts after")}
+                options={removeAt(tasks, i).map(({ name = "" }) => [name, name])}
+                value={task.depends_on}
+                onChange={(names) => edit({ depends_on: names })}
+              />
             )}
             {(runsProcess(task) || (task.http ?? task.handler)) && <Retries task={task} change={edit} />}
           </Item>

@@ -1,6 +1,6 @@
 // Converts between the simple choices of the form and cron expressions.
 
-import type { Schedule } from "./draft";
+import type { Schedule } from "./types";
 
 export type Repeat = "daily" | "weekly" | "monthly" | "interval" | "cron" | "at";
 

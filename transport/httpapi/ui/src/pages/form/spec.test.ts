@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { blockAt } from "../../edit/blocks";
+import { splitList } from "../../edit/lists";
+import { mergeJobs } from "./mergeJobs";
 import { cronOf, parseSchedule } from "./repeat";
-import { acceptedValues, accepting, blockAt, isRead, receives, renameTask, subscribe, withWholeLines, withZones } from "./spec";
+import { acceptedValues, accepting, isRead, receives, renameTask, subscribe, withWholeLines, withZones } from "./spec";
 
 void test("a simple choice shows only the schedules that it can reproduce", () => {
   for (const [cron, repeat] of Object.entries({
@@ -67,13 +70,26 @@ void test("a task whose output is read is found", () => {
   );
 });
 
-void test("only a schedule with an empty zone and nothing to inherit gets the browser's zone", () => {
+void test("only an added schedule with nothing to inherit gets the browser's zone", () => {
+  const added = { parked: { timezone: "Asia/Tokyo" } };
   const zones = (inherited?: string) =>
-    withZones({ schedules: [{ timezone: "" }, {}, { timezone: "UTC" }] }, inherited, "Asia/Tokyo").schedules?.map(
-      (s) => s.timezone,
-    );
+    withZones({ schedules: [added, {}, { ...added, timezone: "UTC" }] }, inherited).schedules?.map((s) => s.timezone);
   assert.deepEqual(zones(), ["Asia/Tokyo", undefined, "UTC"]);
-  assert.deepEqual(zones("Europe/Berlin"), ["", undefined, "UTC"]);
+  assert.deepEqual(zones("Europe/Berlin"), [undefined, undefined, "UTC"]);
+});
+
+void test("a stored item with a comma is not split", () => {
+  assert.deepEqual(splitList("a, group:cn=x,ou=y, b，c", ["group:cn=x,ou=y"]), ["a", "group:cn=x,ou=y", "b", "c"]);
+});
+
+void test("a merge keeps each expression with its string", () => {
+  const job = (command: string, dir: string, ...sources: string[]) => ({
+    tasks: [{ name: "t", command, dir, exprs: sources.map((source) => ({ source })) }],
+  });
+  assert.deepEqual(
+    mergeJobs(job("a", "${expr.0}", "old()"), job("${expr.0}", "${expr.1}", "mine()", "old()"), job("a", "${expr.0}", "new()")),
+    { merged: job("${expr.0}", "${expr.1}", "mine()", "new()"), overlaps: [] },
+  );
 });
 
 void test("only a constraint that a list can express is edited", () => {

@@ -1,17 +1,27 @@
 // The form edits a job's spec, and the node turns the spec into HCL. Every change here keeps the attributes that the
 // form does not show.
 
-import type { Constraint, JobSpec, Subscription, TaskSpec } from "./draft";
+import { removeAt, replaceAt, splitList, toggled } from "../../edit/lists";
+import type { Constraint, JobSpec, Parkable, Schedule, Subscription, TaskSpec } from "./types";
 
-export const replaceAt = <T>(list: T[] = [], at: number, change: Partial<T>) =>
-  list.map((item, i) => (i === at ? { ...item, ...change } : item));
+/**
+ * The change that parks the attributes which no longer apply, and brings back those which apply again. `applies` says for
+ * each attribute whether it does.
+ */
+export function parking<T extends object>(item: Parkable<T>, applies: { [Name in keyof T]?: boolean }): Partial<Parkable<T>> {
+  const change: Partial<T> = {};
+  const parked = { ...item.parked } as Partial<T>;
+  for (const name of Object.keys(applies) as (keyof T)[]) {
+    const value = item[name] ?? parked[name];
+    [change[name], parked[name]] = applies[name] ? [value, undefined] : [undefined, value];
+  }
+  return { ...change, parked };
+}
 
-export const removeAt = <T>(list: T[] = [], at: number) => list.filter((_, i) => i !== at);
-
-export const toggled = (list: string[] = [], item: string, on: boolean) => [
-  ...list.filter((other) => other !== item),
-  ...(on ? [item] : []),
-];
+export function withoutParked(spec: JobSpec): JobSpec {
+  const drop = <T extends object>(item: T) => ({ ...item, parked: undefined });
+  return { ...drop(spec), params: spec.params?.map(drop), schedules: spec.schedules?.map(drop), tasks: spec.tasks?.map(drop) };
+}
 
 /** A name with the given prefix that no item has. */
 export function freeName(prefix: string, items: { name?: string }[] = []): string {
@@ -26,10 +36,13 @@ export function isRead({ tasks = [], notify = [] }: JobSpec, name = ""): boolean
   return text.includes(`tasks.${name}.output`) || text.includes(`tasks.${name}.body`);
 }
 
-/** Gives the browser's zone to each schedule whose zone is empty, unless it gets a zone from its job or its namespace. */
-export function withZones(spec: JobSpec, inherited: string | undefined, browser: string): JobSpec {
-  const zoneOf = (own?: string) => (own === "" && !inherited ? browser : own);
-  return { ...spec, schedules: spec.schedules?.map((schedule) => ({ ...schedule, timezone: zoneOf(schedule.timezone) })) };
+/** The zone of a schedule that has none of its own. Only a schedule that the form has added has a parked one. */
+export const fallbackZone = ({ parked }: Schedule, inherited?: string) => inherited ?? parked?.timezone ?? "UTC";
+
+/** Gives each added schedule its parked zone, unless it has a zone or gets one from its job or its namespace. */
+export function withZones(spec: JobSpec, inherited?: string): JobSpec {
+  const zoneOf = ({ timezone, parked }: Schedule) => (timezone || inherited ? timezone : parked?.timezone);
+  return { ...spec, schedules: spec.schedules?.map((schedule) => ({ ...schedule, timezone: zoneOf(schedule) })) };
 }
 
 /**
@@ -67,22 +80,28 @@ const drivers: Record<string, Partial<Record<"process" | "script" | "image" | "r
 
 export const capabilities = (driver?: string) => drivers[driver || "exec"] ?? {};
 
-/** The change that gives a task another driver, and removes the attributes that this driver does not accept. */
-export function driverChange(task: TaskSpec, driver: string, user?: string): Partial<TaskSpec> {
+/** The change that gives a task another driver. `user` is the user of a task that runs a process for the first time. */
+export function driverChange(task: TaskSpec, driver: string, user?: string): TaskSpec {
   const { process, script, image, request, handler } = capabilities(driver);
-  return {
-    driver,
-    command: process ? task.command : undefined,
-    args: process && !script ? task.args : undefined,
-    env: process ? task.env : undefined,
-    user: process ? (task.user ?? user) : undefined,
-    shell: undefined,
-    script_references: undefined,
-    http: request ? { url: "" } : undefined,
-    handler: handler ? { app: "", name: "" } : undefined,
-    shards: task.shards?.per_executor ? undefined : task.shards,
-    container: image ? { image: "" } : undefined,
-  };
+  const change = parking(task, {
+    command: process,
+    args: process && !script,
+    env: process,
+    user: process,
+    shell: script,
+    script_references: script,
+    http: request,
+    handler,
+    container: image,
+    ...((task.shards ?? task.parked?.shards)?.per_executor && {
+      shards: handler && !(task.handler ?? task.parked?.handler)?.routing,
+    }),
+  });
+  if (process && change.command === undefined) change.user ??= user;
+  if (request) change.http ??= { url: "" };
+  if (handler) change.handler ??= { app: "", name: "" };
+  if (image) change.container ??= { image: "" };
+  return { ...change, driver };
 }
 
 /** The routing of an xxl-job task as a job file spells it. The spec stores a broadcast in the task's shards. */
@@ -90,9 +109,12 @@ export const routingOf = ({ handler, shards }: Pick<TaskSpec, "handler" | "shard
   shards?.per_executor ? "broadcast" : handler?.routing || "round_robin";
 
 /** The change that gives an xxl-job task another routing. */
-export function routingChange({ handler, shards }: TaskSpec, routing: string): Partial<TaskSpec> {
-  if (routing === "broadcast") return { handler: { ...handler, routing: undefined }, shards: { ...shards, per_executor: true } };
-  return { handler: { ...handler, routing }, shards: shards?.per_executor ? undefined : shards };
+export function routingChange(task: TaskSpec, routing: string): TaskSpec {
+  const broadcast = routing === "broadcast";
+  const handler = { ...task.handler, routing: broadcast ? undefined : routing };
+  if (!broadcast && !task.shards?.per_executor) return { handler };
+  const change = parking(task, { shards: broadcast });
+  return { ...change, handler, shards: broadcast ? { ...change.shards, per_executor: true } : undefined };
 }
 
 /** Whether the task still lacks the command, URL, image or handler that its driver needs. */
@@ -108,12 +130,6 @@ export function withWholeLines(spec: JobSpec, original?: JobSpec): JobSpec {
     capabilities(driver).script && command?.includes("\n") && !unchanged.has(command) ? command.replace(/\n?$/, "\n") : command;
   return { ...spec, tasks: spec.tasks?.map((task) => ({ ...task, command: whole(task) })) };
 }
-
-export const splitList = (text: string) =>
-  text
-    .split(/[,，]/)
-    .map((value) => value.trim())
-    .filter(Boolean);
 
 /** The values that a constraint accepts, or undefined if a list with commas cannot express the constraint. */
 export function acceptedValues({ operator = "=", value = "", values = [] }: Constraint): string[] | undefined {
@@ -146,20 +162,4 @@ export function subscribe(blocks: Subscription[] = [], name: string, on: string[
   if (receives(neutral, on, event) !== wanted) neutral[wanted ? "add" : "mute"].push(event);
   const all = blocks.includes(old) ? blocks.map((block) => (block === old ? neutral : block)) : [...blocks, neutral];
   return all.filter(({ add, mute, after_failures: failures }) => !!add?.length || !!mute?.length || !!failures);
-}
-
-/**
- * The part of the form that a line of the generated job file belongs to: "job", or a block such as "task 0". The node
- * indents the blocks of a job by two spaces, and their contents by more.
- */
-export function blockAt(text: string, line: number): string {
-  const counts = new Map<string, number>();
-  let block = "job";
-  for (const content of text.split("\n").slice(0, Math.max(0, line))) {
-    const kind = /^ {2}(\w+) (".*" )?\{$/.exec(content)?.[1];
-    if (!kind) continue;
-    block = `${kind} ${counts.get(kind) ?? 0}`;
-    counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  }
-  return block;
 }

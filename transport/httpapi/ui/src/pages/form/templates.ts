@@ -4,7 +4,7 @@
 // A spec differs in that it keeps expressions in a list, and refers to them as ${expr.N}. In a typed script, a ${ that
 // can only be meant for the shell needs no escape.
 
-import type { JobSpec, TaskSpec } from "./draft";
+import type { JobSpec, TaskSpec } from "./types";
 import { capabilities } from "./spec";
 
 type Expressions = NonNullable<TaskSpec["exprs"]>;

@@ -11,7 +11,7 @@ import { actorText, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { jobApi, jobPage, type JobId } from "../../urls";
-import { shortCommit } from "../apply/source";
+import { shortCommit } from "../form/OriginNotice";
 import { Actor } from "../Audit";
 import { rollBack } from "./rollBack";
 import { sideBySide, type Side } from "./diff";

@@ -28,7 +28,9 @@ interface Case {
 
 /** The ID of a job's cause of failure, unless the job has other problems that a shared entry would hide. */
 const sharedCauseOf = (job?: Job) =>
-  job && failedRunOf(job) && !job.last_ended?.other_failures && !job.stats?.missed_at && !job.stats?.stall && !job.silence ? job.failure_group : undefined;
+  job && failedRunOf(job) && !job.last_ended?.other_failures && !job.stats?.missed_at && !job.stats?.stall && !job.silence
+    ? job.failure_group
+    : undefined;
 
 const caseKey = ({ problem, jobs }: Case) => (jobs.length > 1 ? `result ! ${sharedCauseOf(jobs[0]) ?? ""}` : keyOf(problem));
 

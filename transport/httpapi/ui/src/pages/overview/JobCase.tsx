@@ -142,7 +142,9 @@ export function SharedCase({ jobs, isPartial }: { jobs: Job[]; isPartial: boolea
           <ActionButton action={{ ...pause(jobs), verb: t("Pause all") }} />
         </div>
       </div>
-      <p class="cause"><SharedCause jobs={runs} /></p>
+      <p class="cause">
+        <SharedCause jobs={runs} />
+      </p>
       {open && <FailedJobs jobs={runs.map((run) => ({ ...run, run_id: run.id }))} />}
     </li>
   );

@@ -1,0 +1,120 @@
+// Shows what an edit would change, and saves it.
+
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { WriteButton } from "../actions/ActionDialog";
+import { asApiError, send, type ApiError } from "../api/client";
+import { denial, type Right } from "../api/identity";
+import { isPassing } from "../api/query";
+import type { Diagnostic, Plan } from "../api/schema";
+import { Card, Empty, Notice } from "../components/Page";
+import { t } from "../i18n/i18n";
+import { refresh, writesBlocked } from "../live/live";
+import { Diagnostics, hasChanges, PlanView } from "../pages/apply/PlanView";
+import { Problems } from "./fields";
+import type { KindName, ObjectKey } from "./kind";
+import { creates, isNamed, objectsOf } from "./objects";
+
+interface Props {
+  kind: { name: KindName };
+  edited?: ObjectKey;
+  /** The revision on which the edit is based. */
+  revision: string;
+  requires: Right;
+  /** `request` identifies the draft, and `current` is true if the plan or the error belongs to it. */
+  planned: { plan?: Plan; error?: ApiError; request: string; current: boolean };
+  /** Why the draft cannot be saved, whatever the plan says. */
+  blocked: string;
+  /** Stands in place of the plan if the stored object has changed. */
+  conflict: ComponentChildren;
+  overlaps: string[];
+  actions: ComponentChildren;
+  /** Missing if the job file is not being edited. */
+  onReveal?: (place: Diagnostic) => void;
+  saving: boolean;
+  setSaving: (saving: boolean) => void;
+  onSaved: (key: ObjectKey) => void;
+}
+
+/** The object that a plan would save. It is another one than the edited object if the text has a new name. */
+function targetOf({ kind, edited, revision, planned: { plan } }: Props): (ObjectKey & { revision: string }) | undefined {
+  const objects = plan?.apply ? objectsOf(plan.apply, kind.name) : [];
+  if (edited && objects.some((object) => isNamed(object, edited))) return { ...edited, revision };
+  return objects[0] && { kind: kind.name, namespace: objects[0].namespace, name: objects[0].name ?? "", revision: "" };
+}
+
+export function Review(props: Props) {
+  const { planned, blocked, conflict, overlaps, onReveal, saving, setSaving, onSaved } = props;
+  const { plan, error, current } = planned;
+  const [failed, setFailed] = useState<ApiError>();
+  const target = targetOf(props);
+  const save = () => {
+    if (!plan || !target) return;
+    setFailed(undefined);
+    setSaving(true);
+    void send("PUT", "/v1/jobs", { ...plan.apply, edits: [target] })
+      .then(
+        () => onSaved(target),
+        (failure: unknown) => setFailed(asApiError(failure)),
+      )
+      .finally(() => {
+        setSaving(false);
+        refresh();
+      });
+  };
+  // A Save whose response was lost has succeeded if the cluster now has exactly what was sent.
+  const sent = JSON.stringify([plan?.apply?.jobs, plan?.apply?.receivers, plan?.apply?.pools, plan?.apply?.calendars]);
+  const [lastSent, setLastSent] = useState("");
+  const stored = current && plan && !hasChanges(plan) && failed && isPassing(failed) && sent === lastSent;
+  useEffect(() => {
+    if (stored && target) onSaved(target);
+  });
+
+  const taken = plan && target?.revision === "" && !creates(plan, target);
+  const hint =
+    blocked ||
+    (taken ? t("This name is already in use. Choose another name.") : "") ||
+    (plan && !target ? t("The text no longer declares this object.") : "");
+  const denied = denial(props.requires);
+  const button = (
+    <WriteButton
+      class="primary save"
+      off={!current || !plan || !hasChanges(plan) || hint !== "" || !!conflict || saving}
+      denied={denied}
+      onClick={() => {
+        setLastSent(sent);
+        save();
+      }}
+    >
+      {t("Save")}
+    </WriteButton>
+  );
+  const details = hint ? (
+    <Empty>{hint}</Empty>
+  ) : error ? (
+    onReveal ? (
+      <Diagnostics error={error} onReveal={onReveal} />
+    ) : (
+      <Problems of={error} />
+    )
+  ) : (
+    plan && <PlanView plan={plan} />
+  );
+  return (
+    <Card title={t("Planned changes")} actions={[props.actions, button]}>
+      <div class="plan" tabIndex={0} role="group" aria-label={t("Planned changes")} aria-busy={!current && !conflict}>
+        {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
+        {denied && <Notice tone="info">{denied}</Notice>}
+        {failed && (failed.status !== 409 || !(conflict || taken)) && <Notice tone="bad">{failed.message}</Notice>}
+        {overlaps.length > 0 && (
+          <Notice tone="warn">
+            {t("The newer version has also changed these attributes, and saving replaces its values with yours: {attributes}.", {
+              attributes: overlaps.join(", "),
+            })}
+          </Notice>
+        )}
+        {conflict || details}
+      </div>
+    </Card>
+  );
+}
