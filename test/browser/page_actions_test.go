@@ -295,7 +295,7 @@ func testApply(t *testing.T, s *site) {
 	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
 	s.apply(fmt.Sprintf(nightly, "edited", 4))
 	tab.ClickText("button", reapply)
-	tab.WaitText(".plan", "must declare this object")
+	tab.WaitText(".plan", "Your changes could not be applied")
 	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
 	tab.ClickText("button", "Discard changes")
 	tab.WaitText(".cm-content", "30 4")
