@@ -338,6 +338,9 @@ func testApply(t *testing.T, s *site) {
 	if r := s.CLI(s.node, "plan", s.file(changed)); r.Code != 0 {
 		t.Errorf("after Save the file still differs: %s", r.Stdout)
 	}
+	s.show(tab, "/ui/apply")
+	write(changed)
+	tab.WaitText(".plan[aria-busy=false]", "Nothing would change")
 	tab.Click(".workbench input:not([type=file])")
 	tab.Type("elsewhere")
 	tab.WaitText(".plan .planned", "create")
