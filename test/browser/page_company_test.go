@@ -125,7 +125,7 @@ func testMorningCheck(t *testing.T, c *company) {
 	// One click leads to all failures and their causes.
 	tab.ClickText("nav a", "Failures")
 	tab.WaitText(".heading", "8 failed runs")
-	causes := `[...document.querySelectorAll(".failure h2")].map(cause => cause.textContent.replace(/^[\d:.]+ /, ""))`
+	causes := `[...document.querySelectorAll(".failure h2")].map(cause => cause.textContent.replace(/^… /, ""))`
 	expectEval(t, tab, causes, []string{sharedError, "does not add up", "no such table", "tenant 17 is locked"})
 	expectAccessible(t, tab, "the failures")
 

@@ -293,10 +293,9 @@ func testDaylightSaving(t *testing.T, s *scene, _ []view) {
 
 		ofDay := slices.DeleteFunc(want, func(at string) bool { return !strings.HasPrefix(at, day) })
 		s.show(tab, "/ui/jobs/default/backup/schedule?year=2027&day="+day)
-		for _, place := range []string{".day", "[data-shift=" + kind + "]"} {
-			tab.WaitFor(place+" has the times of rota cron", fmt.Sprintf(
-				`[...document.querySelectorAll(%q)].map(e => e.title.replace(".000", "")) == %q`, place+" time", strings.Join(ofDay, ",")))
-		}
+		tab.WaitFor("the day has the times of rota cron", fmt.Sprintf(
+			`[...document.querySelectorAll(".day time")].map(e => e.title.replace(".000", "")) == %q`, strings.Join(ofDay, ",")))
+		tab.WaitText("[data-shift="+kind+"]", "the job does not run for it") // the time is in a blackout
 		tab.WaitFor("the day is marked, and hatched for its blackout", `document.querySelector('.month button.shift.hatched[value="`+day+`"]')`)
 	}
 }
