@@ -255,7 +255,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"Selection", "RequestedBy", "Command", "Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp",
+		"Selection", "RequestedBy", "Command", "Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp", "OtherFailures", "OmittedFailures",
 		"FollowedAt", "InheritedZone", "OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "SkippedLoad", "SuccessUnknown", "Again", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait", "ErrorLine",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason", "AdHoc"},
