@@ -13,7 +13,7 @@ import { refresh, writesBlocked } from "../live/live";
 import { Diagnostics, hasChanges, PlanView } from "../pages/apply/PlanView";
 import { Problems } from "./fields";
 import type { KindName, ObjectKey } from "./kind";
-import { creates, isNamed, objectsOf } from "./objects";
+import { creates, isNamed, onlyObject } from "./objects";
 
 interface Props {
   kind: { name: KindName };
@@ -25,7 +25,7 @@ interface Props {
   planned: { plan?: Plan; error?: ApiError; request: string; current: boolean };
   /** Why the draft cannot be saved, whatever the plan says. */
   blocked: string;
-  /** Stands in place of the plan if the stored object has changed. */
+  /** Replaces the plan if the stored object has changed. */
   conflict: ComponentChildren;
   overlaps: string[];
   actions: ComponentChildren;
@@ -36,15 +36,15 @@ interface Props {
   onSaved: (key: ObjectKey) => void;
 }
 
-/** The object that a plan would save. It is another one than the edited object if the text has a new name. */
+/** The object that a plan would save, unless it has several. It differs from the edited object if the text has a new name. */
 function targetOf({ kind, edited, revision, planned: { plan } }: Props): (ObjectKey & { revision: string }) | undefined {
-  const objects = plan?.apply ? objectsOf(plan.apply, kind.name) : [];
-  if (edited && objects.some((object) => isNamed(object, edited))) return { ...edited, revision };
-  return objects[0] && { kind: kind.name, namespace: objects[0].namespace, name: objects[0].name ?? "", revision: "" };
+  const object = plan?.apply && onlyObject(plan.apply, kind.name);
+  if (edited && object && isNamed(object, edited)) return { ...edited, revision };
+  return object && { kind: kind.name, namespace: object.namespace, name: object.name ?? "", revision: "" };
 }
 
 export function Review(props: Props) {
-  const { planned, blocked, conflict, overlaps, onReveal, saving, setSaving, onSaved } = props;
+  const { edited, planned, blocked, conflict, overlaps, onReveal, saving, setSaving, onSaved } = props;
   const { plan, error, current } = planned;
   const [failed, setFailed] = useState<ApiError>();
   const target = targetOf(props);
@@ -74,7 +74,7 @@ export function Review(props: Props) {
   const hint =
     blocked ||
     (taken ? t("This name is already in use. Choose another name.") : "") ||
-    (plan && !target ? t("The text no longer declares this object.") : "");
+    (plan && !target ? t("The text must declare this object and nothing else.") : "");
   const denied = denial(props.requires);
   const button = (
     <WriteButton
@@ -106,6 +106,11 @@ export function Review(props: Props) {
         {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
         {denied && <Notice tone="info">{denied}</Notice>}
         {failed && (failed.status !== 409 || !(conflict || taken)) && <Notice tone="bad">{failed.message}</Notice>}
+        {edited && target && !isNamed(target, edited) && (
+          <Notice tone="warn">
+            {t("The name has changed, so saving creates a copy and keeps {name} as it is.", { name: edited.name })}
+          </Notice>
+        )}
         {overlaps.length > 0 && (
           <Notice tone="warn">
             {t("The newer version has also changed these attributes, and saving replaces its values with yours: {attributes}.", {

@@ -39,23 +39,42 @@ function keyed(field: string, base: unknown[], list: unknown[]): Map<string, unk
       return `${count} ${key}`;
     });
   };
-  const [old, keys] = [new Set(keysOf(base)), keysOf(list)];
-  // A block without a name, such as a schedule, is taken for an edit of the first block that is missing.
-  const missing = namedLists.has(field) || sets.has(field) ? [] : [...old].filter((key) => !keys.includes(key));
-  return new Map(keys.map((key, i) => [old.has(key) ? key : (missing.shift() ?? key), list[i]]));
+  const [old, keys] = [keysOf(base), keysOf(list)];
+  // A block without a name, such as a schedule, counts as edited if it is the only difference between the lists.
+  const isEdit =
+    !namedLists.has(field) &&
+    !sets.has(field) &&
+    old.length === keys.length &&
+    keys.filter((key, i) => key !== old[i]).length === 1;
+  return new Map((isEdit ? old : keys).map((key, i) => [key, list[i]]));
+}
+
+/**
+ * Whether the items of two edits of a list cannot be matched. An item that is missing may have been replaced by a new one, for
+ * example by renaming it. If the other edit has changed that item too, keeping both results would run work twice.
+ */
+function isContested(base: Map<string, unknown>, mine: Map<string, unknown>, theirs: Map<string, unknown>): boolean {
+  const added = (list: Map<string, unknown>) => [...list.keys()].filter((key) => !base.has(key)).sort();
+  const isDisputed = ([key, item]: [string, unknown]) =>
+    !(mine.has(key) && theirs.has(key)) && !equal(mine.get(key), item) && !equal(theirs.get(key), item);
+  return !equal(added(mine), added(theirs)) && [...base].some(isDisputed);
 }
 
 /** Merges two edits of one base. Where they contradict each other, `mine` wins. */
 export function merge<T>(base: T, mine: T, theirs: T): Merged<T> {
   const overlaps: string[] = [];
+  /** Returns undefined if the edits contradict each other. */
   const mergeLists = (path: string, field: string, old: unknown[], own: unknown[], other: unknown[]) => {
     const [b, m, t] = [keyed(field, old, old), keyed(field, old, own), keyed(field, old, other)];
-    return [...new Set([...t.keys(), ...m.keys()])].flatMap((key, i) => {
+    if (isContested(b, m, t)) return undefined;
+    const items = [...new Set([...t.keys(), ...m.keys()])].flatMap((key, i) => {
       const item = m.get(key) ?? t.get(key);
       const label = isObject(item) && typeof item.name === "string" ? item.name : i + 1;
       const merged = mergeValues(`${path} ${label}`, "", b.get(key), m.get(key), t.get(key));
       return merged === undefined ? [] : [merged];
     });
+    // An empty list can have a meaning that neither person has chosen: without approvers, every operator may approve.
+    return items.length === 0 && own.length > 0 && other.length > 0 ? undefined : items;
   };
   const mergeValues = (path: string, field: string, old: unknown, own: unknown, other: unknown): unknown => {
     if (equal(own, old)) return other;
@@ -70,7 +89,8 @@ export function merge<T>(base: T, mine: T, theirs: T): Merged<T> {
     }
     if (present.every(Array.isArray) && (sets.has(field) || present.flat().every(isObject))) {
       const list = (value: unknown) => (value ?? []) as unknown[];
-      return mergeLists(path, field, list(old), list(own), list(other));
+      const items = mergeLists(path, field, list(old), list(own), list(other));
+      if (items) return items;
     }
     overlaps.push(path.trim());
     return own;

@@ -18,13 +18,10 @@ export const isNamed = (a: Named, b: Named) => a.name === b.name && a.namespace 
 export const definitionApi = ({ kind, namespace, name }: ObjectKey) =>
   url(`/v1/${kind}s/${encodeURIComponent(name)}/definition`, { namespace });
 
-/** The objects of one kind in the content of a file. */
-export const objectsOf = (content: PutJobs, kind: KindName): Named[] => content[`${kind}s`] ?? [];
-
 /** The object of a file, if it declares nothing else. */
 export function onlyObject(content: PutJobs, kind: KindName): Named | undefined {
   const { jobs, receivers = [], pools = [], calendars = [], defaults = [], executor_apps: apps = [] } = content;
-  return [jobs, receivers, pools, calendars, defaults, apps].flat().length === 1 ? objectsOf(content, kind)[0] : undefined;
+  return [jobs, receivers, pools, calendars, defaults, apps].flat().length === 1 ? content[`${kind}s`]?.[0] : undefined;
 }
 
 export async function parseObject(kind: KindName, file: JobFile, namespace?: string): Promise<Named> {
