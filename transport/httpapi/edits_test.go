@@ -97,6 +97,8 @@ func TestEditedJobGetsNoNewerDefaults(t *testing.T) {
 	}
 
 	w.applyText("namespace \"default\" {\n  defaults { user = \"other\" }\n}")
+	outdated := api.PlanRequest{Files: []api.JobFile{opened.File}, Edits: []model.Revision{opened.Revision}}
+	wantError(t, w.as("admin", "POST", "/v1/plan", outdated), 409, api.CodeConflict) // the file would get the new user
 	opened = w.definition(model.KindJob)
 	if got := w.planEdit("admin", opened.File.Text, opened.Revision).Jobs[0]; got.Action != api.PlanNone {
 		t.Errorf("after its default has changed, the job's file changes %v", got.Changes)

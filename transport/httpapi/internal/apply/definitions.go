@@ -56,7 +56,7 @@ func (a *API) GetDefinition(kind string) func(*http.Request) (pipeline.Reader, e
 }
 
 func (a *API) definitionOf(r *http.Request, v *fsm.View, key model.ObjectKey) (api.Definition, error) {
-	definition := api.Definition{Revision: model.Revision{ObjectKey: key, Revision: v.Revision(key)}}
+	definition := api.Definition{Revision: model.Revision{ObjectKey: key, Revision: revisionOf(v, key)}}
 	if definition.Revision.Revision == "" {
 		return definition, model.Reason("no_object").Wrap(fmt.Errorf("%s: %w", key, model.ErrNotFound), key.Name)
 	}

@@ -1,8 +1,9 @@
 package apply
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -28,7 +29,7 @@ func checkEdits(v *fsm.View, put *api.PutJobs) error {
 		if !unchecked[edit.ObjectKey] {
 			continue
 		}
-		if err := edit.Check(v.Revision(edit.ObjectKey)); err != nil {
+		if err := edit.Check(revisionOf(v, edit.ObjectKey)); err != nil {
 			return err
 		}
 		delete(unchecked, edit.ObjectKey)
@@ -36,6 +37,21 @@ func checkEdits(v *fsm.View, put *api.PutJobs) error {
 	}
 	put.Edits = kept
 	return nil
+}
+
+// revisionOf returns the revision that clients see. The file of a job omits the values that the job has from the defaults of
+// its namespace, so an edit is also outdated once one of those has changed.
+func revisionOf(v *fsm.View, key model.ObjectKey) string {
+	revision := v.Revision(key)
+	if key.Kind != model.KindJob || revision == "" {
+		return revision
+	}
+	d := defaultsForEdit(v, currentVersion(v, key.Key()))
+	if d == nil || d.Empty() {
+		return revision
+	}
+	sum := sha256.Sum256(model.Marshal(d.Redacted()))
+	return fmt.Sprintf("%s-%x", revision, sum[:8])
 }
 
 // objectsOf returns the editable objects of a request.
@@ -74,7 +90,10 @@ func leaveToLog(v *fsm.View, put *api.PutJobs) {
 	var others []model.Revision
 	for _, edit := range put.Edits {
 		if edit.Kind == model.KindJob {
-			version, _ := strconv.ParseUint(edit.Revision, 10, 64) // it is the job's version, or empty for a new job
+			var version uint64
+			if edit.Revision != "" {
+				version = v.Job(edit.Key()).Version
+			}
 			put.Expect = append(put.Expect, api.ExpectedVersion{Job: edit.Key(), Version: version})
 		} else if v.Settings().Supports(model.FeatureRevisions) {
 			others = append(others, edit)
