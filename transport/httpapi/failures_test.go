@@ -53,7 +53,7 @@ func TestFailuresAreGroupedByCause(t *testing.T) {
 			}
 		}
 		got = append(got, text)
-		if runs := get[api.List[model.Run]](w, "/v1/runs?failure_group="+group.ID+"&"+period).Items; len(runs) != group.Runs {
+		if runs := get[api.List[model.Run]](w, "/v1/runs?by=ended&failure_group="+group.ID+"&"+period).Items; len(runs) != group.Runs {
 			t.Errorf("%s: %d runs are listed, and %d counted", text, len(runs), group.Runs)
 		}
 	}
@@ -73,7 +73,7 @@ func TestFailedRunsCountForTheTimeOfTheirEnd(t *testing.T) {
 	w.report(run, fsm.AttemptReport{Kind: fsm.ReportEnded, StartedAt: due, EndedAt: due + 1, ExitResult: result})
 	end := w.store.Read().Run(run).EndedAt
 	period := "from=" + end.Time().Format(time.RFC3339Nano) + "&to=%2B1d"
-	for query, want := range map[string]int{"state=failed": 1, "failure_group=any": 1, "state=failed&by=scheduled": 0} {
+	for query, want := range map[string]int{"failure_group=any&by=ended": 1, "state=failed": 0} {
 		if got := len(get[api.List[model.Run]](w, "/v1/runs?"+query+"&"+period).Items); got != want {
 			t.Errorf("%s: %d runs, want %d", query, got, want)
 		}

@@ -45,7 +45,7 @@ var parameters = map[string]parameter{
 	"bins":         {false, "Return counts by interval instead of individual items, even if there are few items."},
 	"brief":        {false, "Omit the shards of the tasks."},
 	"brief:job":    {false, "Omit last_run and last_ended."},
-	"by":           {oneOf{"scheduled", "started", "ended"}, "The time of a run to which from and to apply. Defaults to ended if only failed runs are selected, and otherwise to scheduled."},
+	"by":           {oneOf{"scheduled", "started", "ended"}, "The time of a run to which from and to apply. Defaults to scheduled."},
 	"archive_only": {false, "Add only the archived records that the cluster lacks, and leave its state as it is."},
 	"partial":      {false, "Restore a scheduled backup although the request does not include its archive files."},
 	"catch_up":     {false, "Apply the jobs' misfire policies to the times that have been due since the backup, instead of skipping these times."},

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -29,11 +28,6 @@ func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) 
 	chosen.FailureGroup, chosen.StartedBy, chosen.Params = q.Get("failure_group"), q.Get("started_by"), map[string]string{}
 	if chosen.FailureGroup != "" && len(chosen.States) == 0 {
 		chosen.States = catalog.FailureStates()
-	}
-	// A failure belongs to the period in which it happened, as in GET /v1/failures, however long before its run was due.
-	onlyFailures := chosen.FailureGroup != "" || slices.Equal(states, []model.RunState{model.RunFailed})
-	if onlyFailures && q.Get("by") == "" {
-		chosen.By = catalog.Ended
 	}
 	for _, pair := range q["param"] {
 		name, value, ok := strings.Cut(pair, "=")

@@ -97,7 +97,7 @@ func listRuns(a *app.App, cmd *cobra.Command, client *api.Client, query api.RunQ
 
 func addRunFilters(a *app.App, cmd *cobra.Command, query *api.RunQuery) {
 	cliflag.Period(a, cmd, &query.Period, input.Past)
-	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled, started or ended (default: ended for failed runs, otherwise scheduled)")
+	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled (default), started or ended")
 	cmd.Flags().StringVar(&query.StartedBy, "started-by", "", `only runs that were started by this `+"`NAME`"+`: a person, a token, "job JOB" or "node NODE"`)
 	cmd.Flags().StringArrayVar(&query.Params, "param", nil, "only runs whose parameter has this value, as `NAME=VALUE`; may be repeated")
 	cmd.Flags().StringVar(&query.Node, "node", "", "only runs that started an attempt on this `NODE`")

@@ -95,7 +95,8 @@ const csvColumns: Record<string, (run: RunRecord) => Cell> = {
   retries: (run) => run.retries ?? 0,
   nodes: (run) => run.nodes?.join(" "),
   params: (run) => run.params && JSON.stringify(run.params),
-  reason: (run) => (run.failure ?? run.cause)?.text ?? run.reason,
+  reason: ({ failure, cause, reason, other_failures: others = [] }) =>
+    [(failure ?? cause)?.text ?? reason, ...others.map((other) => other.failure?.text)].join("; "),
   error_line: (run) => run.error_line,
 };
 
@@ -111,8 +112,8 @@ export function Runs() {
   const filter = {
     ...jobFilter(),
     ...Object.fromEntries(filterParams.map((name) => [name, param(name)])),
-    // As on the Failures page, cancelling a retry does not undo the failure.
-    ...(param("state") === "failed" && { state: "", failure_group: param("failure_group") || "any" }),
+    // As on the Failures page, a failure counts for the time at which it happened, and cancelling a retry does not undo it.
+    ...(param("state") === "failed" && { state: "", failure_group: param("failure_group") || "any", by: param("by") || "ended" }),
   };
   const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
   const selection = useSelection(runs, runs.address, (run) => run.id);
