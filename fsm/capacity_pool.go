@@ -72,11 +72,11 @@ func applyDeletePool(c *change, cmd *DeletePool) (any, error) {
 	pool := c.Pool(cmd.Name)
 	switch {
 	case pool == nil:
-		return nil, fmt.Errorf("pool %s: %w", cmd.Name, model.ErrNotFound)
+		return nil, model.Reason("no_object").Errorf("pool %s: %w", cmd.Name, model.ErrNotFound)
 	case pool.Jobs > 0:
-		return nil, model.Reason("receiver_in_use").Errorf("%w: pool %s is named by %d jobs: change or delete them first", model.ErrConflict, cmd.Name, pool.Jobs)
+		return nil, model.Reason("pool_named").Errorf("%w: pool %s is named by %d jobs: change or delete them first", model.ErrConflict, cmd.Name, pool.Jobs)
 	case pool.Used > 0:
-		return nil, fmt.Errorf("%w: pool %s is in use: wait until the attempts that use it have ended", model.ErrConflict, cmd.Name)
+		return nil, model.Reason("pool_in_use").Errorf("%w: pool %s is in use: wait until the attempts that use it have ended", model.ErrConflict, cmd.Name)
 	}
 	c.remove(tablePools, pool)
 	return nil, nil

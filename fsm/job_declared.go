@@ -159,7 +159,7 @@ func (v *View) checkCalendars(spec *model.JobSpec) error {
 func applyDeleteCalendar(c *change, cmd *DeleteCalendar) (any, error) {
 	calendar := c.Calendar(cmd.Calendar)
 	if calendar == nil {
-		return nil, fmt.Errorf("calendar %s: %w", cmd.Calendar, model.ErrNotFound)
+		return nil, model.Reason("no_object").Errorf("calendar %s: %w", cmd.Calendar, model.ErrNotFound)
 	}
 	var users []string
 	for version := range c.JobsOfCalendar(cmd.Calendar) {

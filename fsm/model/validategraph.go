@@ -221,7 +221,7 @@ func (p *Param) checkForm(s string) error {
 		}
 	case ParamBool:
 		if s != "true" && s != "false" {
-			return fmt.Errorf("%q: want true or false", s)
+			return Reason("param_bool").Wrap(fmt.Errorf("%q: want true or false", s), p.Name)
 		}
 	}
 	return nil

@@ -205,7 +205,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).
 					with(api.HeaderLogAttempt, logs.LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
 		{"GET", "/v1/runs/{id}/matches", auth.Runners, a.logs.SearchRun,
-			about{"Search the output of all attempts of a run", "grep:run ignore_case task:matches stream since:log page_token", none(), jsonBody[api.RunMatches]()}},
+			about{"Search the output of the attempts that a run has kept", "grep:run ignore_case task:matches stream since:log page_token", none(), jsonBody[api.RunMatches]()}},
 		{"POST", "/v1/runs/{id}/cancel", auth.Runners, a.runs.ChangeAs(auth.AsOwner, a.runs.CancelRun),
 			about{"Cancel a run. This requires an operator, or the runner that has started it", "", optional[api.CancelRun](), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", auth.Operators, a.runs.Change(a.runs.RetryRun),

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -37,11 +38,11 @@ func (a *API) receiverOf(r *http.Request) (*model.ReceiverSpec, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := a.View(r).Receiver(key)
-	if found == nil {
-		return nil, model.Reason("no_receiver").Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
+	spec, err := lookup.Receiver(a.View(r), key)
+	if err != nil {
+		return nil, err
 	}
-	return &found.Spec, auth.CallerOf(r).MayUse(&found.Spec)
+	return spec, auth.CallerOf(r).MayUse(spec)
 }
 
 // DeleteReceiver serves DELETE /v1/receivers/{name}: one that no job names.

@@ -2,7 +2,6 @@ package apply
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -12,22 +11,19 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // GetReceiver serves GET /v1/receivers/{name}.
 func (a *API) GetReceiver(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	v := a.View(r)
-	stored := v.Receiver(key)
-	if stored == nil {
-		return noReceiver(key)
+	stored, err := lookup.Receiver(v, key)
+	if err != nil {
+		return err
 	}
 	revision := v.Revision(model.NewObjectKey(model.KindReceiver, key))
-	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), api.ReceiverRevision{Spec: *stored.Spec.Explicit().Redacted(), Revision: revision})
-}
-
-func noReceiver(key model.JobKey) error {
-	return fmt.Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
+	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), api.ReceiverRevision{Spec: *stored.Explicit().Redacted(), Revision: revision})
 }
 
 // EditReceiver serves PUT /v1/receivers/{name}.
@@ -40,11 +36,9 @@ func (a *API) EditReceiver(w http.ResponseWriter, r *http.Request, key model.Job
 	if edit.Spec.Key() != key || edit.Revision == "" {
 		return respond.BadRequest("the body needs the spec and the revision of receiver %s: get them with a GET of this path", key)
 	}
-	if err := auth.CallerOf(r).MayUse(&edit.Spec); err != nil {
+	_, missing := lookup.Receiver(a.View(r), key)
+	if err := cmp.Or(auth.CallerOf(r).MayUse(&edit.Spec), missing); err != nil {
 		return err
-	}
-	if a.View(r).Receiver(key) == nil {
-		return noReceiver(key)
 	}
 	put := api.PutJobs{
 		Receivers: []model.ReceiverSpec{edit.Spec},

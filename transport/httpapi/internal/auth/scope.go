@@ -171,7 +171,7 @@ func (c *Caller) DisplayName() string { return cmp.Or(c.Name, c.Kind, model.Acto
 // names it.
 func (c *Caller) Author(given string) string {
 	name := cmp.Or(c.String(), model.ActorAnonymous)
-	if name == model.ByAutoscaler { // the autoscaler would take the change for its own
+	if name == model.ByAutoscaler { // the autoscaler would mistake the change for its own
 		name = c.Subject()
 	}
 	return cmp.Or(given, model.Clip(name, model.MaxStatusBy))

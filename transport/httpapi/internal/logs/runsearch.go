@@ -43,12 +43,12 @@ func (a *API) SearchRun(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(badQuery, badToken); err != nil {
 		return err
 	}
-	if l.pattern.Text == "" {
-		return respond.BadRequest("grep is missing: give a regular expression")
-	}
 	id, err := a.readableRun(r)
 	if err != nil {
 		return err
+	}
+	if l.pattern.Text == "" {
+		return respond.BadRequest("grep is missing: give a regular expression")
 	}
 	targets, called := searchTargets(a.viewOf(id), id, l.task, after)
 	results := a.searchAttempts(r, l, targets)
