@@ -97,6 +97,9 @@ const contested = `job "load" {
 func testConflictInHCL(t *testing.T, s *site) {
 	s.apply(fmt.Sprintf(contested, "old", "", "run.id"))
 	tab := s.tab(t, "/ui/edit?job=default/load&view=hcl")
+	fillIn(tab, editor, strings.Replace(fmt.Sprintf(contested, "old", "", "run.id"), "load", "renamed", 1))
+	tab.WaitText(".plan[aria-busy=false]", "The name cannot be changed here")
+	expectEval(t, tab, `document.querySelector(".save").ariaDisabled`, "true")
 	fillIn(tab, editor, fmt.Sprintf(contested, "old", "upper(run.job)", "run.id"))
 	tab.WaitText(".plan[aria-busy=false] .changes", "upper(run.job)")
 	s.apply(fmt.Sprintf(contested, "theirs", "", "run.job"))

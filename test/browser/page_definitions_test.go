@@ -106,12 +106,15 @@ func (s *site) editReceiver(tab *Tab) {
 	define("second")
 	tab.ClickText("button", reapply)
 	expect("/old second")
+	s.await(`(?s)"missed",\s+"slow".*"timeout": "7s"`, "receivers", "-o", "json")
 	open()
 	fillIn(tab, "[name=url]", hook.URL+"/new ")
 	tab.WaitText(".plan[aria-busy=false] .changes", "url has a new secret value")
+	define("third")
+	tab.ClickText("button", reapply)
+	tab.WaitText(".plan .notice", "may have other secrets, and saving replaces these with yours: url.")
 	expectEval(s.t, tab, `JSON.stringify([sessionStorage, localStorage]).includes("/new")`, false)
-	expect("/new second")
-	s.await(`(?s)"missed",\s+"slow".*"timeout": "7s"`, "receivers", "-o", "json")
+	expect("/new third")
 }
 
 func (s *site) setSecretWithLineBreak(tab *Tab) {

@@ -3,6 +3,7 @@ import { asApiError } from "../api/client";
 import { Notice } from "../components/Page";
 import { toast } from "../components/Toasts";
 import { t } from "../i18n/i18n";
+import type { Overwrites } from "./draft";
 import { invalidInputs } from "./fields";
 
 interface Props {
@@ -45,3 +46,23 @@ export function Conflict({ deleted, onReapply, onBusy }: Props) {
     </Notice>
   );
 }
+
+/** Names the values of the newer version that a merged draft would replace. */
+export const Overwritten = ({ overlaps = [], secrets = [] }: Overwrites) => (
+  <>
+    {overlaps.length > 0 && (
+      <Notice tone="warn">
+        {t("The newer version has also changed these attributes, and saving replaces its values with yours: {attributes}.", {
+          attributes: overlaps.join(", "),
+        })}
+      </Notice>
+    )}
+    {secrets.length > 0 && (
+      <Notice tone="warn">
+        {t("The newer version may have other secrets, and saving replaces these with yours: {attributes}.", {
+          attributes: secrets.join(", "),
+        })}
+      </Notice>
+    )}
+  </>
+);

@@ -13,7 +13,7 @@ import { navigate } from "../router";
 import { jobId } from "../urls";
 import { blockAt } from "./blocks";
 import { Conflict } from "./Conflict";
-import { firstDraft, rebase, toForm, useConversion, type Draft } from "./draft";
+import { firstDraft, rebase, toForm, useConversion, type Draft, type Overwrites } from "./draft";
 import { keepDraft, loadDraft } from "./drafts";
 import { invalidInputs, Problems } from "./fields";
 import type { Kind, Named, ObjectKey } from "./kind";
@@ -69,7 +69,7 @@ function Workbench<Spec extends Named>(props: DraftProps<Spec>) {
   const { kind, edited, asText, draft, setDraft, keep, newest } = props;
   const { namespace, form, parsed, parseError, changed, text, upToDate, incomplete } = useViews(props);
   const [resets, setResets] = useState(0);
-  const [overlaps, setOverlaps] = useState<string[]>([]);
+  const [overwritten, setOverwritten] = useState<Overwrites>({});
   const [reveal, setReveal] = useState<Diagnostic>();
   const [saving, setSaving] = useState(false);
   const hasChanges = changed !== undefined || draft.text !== draft.base.file.text;
@@ -81,9 +81,9 @@ function Workbench<Spec extends Named>(props: DraftProps<Spec>) {
   const current = upToDate && answered === request;
   const problems = current && !incomplete ? (error?.diagnostics ?? []) : [];
 
-  const replace = (next?: Draft<Spec>, contradicted: string[] = []) => {
+  const replace = (next?: Draft<Spec>, overwrites: Overwrites = {}) => {
     setDraft(next);
-    setOverlaps(contradicted);
+    setOverwritten(overwrites);
     setResets((n) => n + 1);
   };
   const deleted = newest.error?.status === 404;
@@ -93,8 +93,8 @@ function Workbench<Spec extends Named>(props: DraftProps<Spec>) {
       replace({ ...draft, base: { ...draft.base, revision: "" } });
       return;
     }
-    const next = await rebase(kind, draft, { changed, newest: newest.data, asText });
-    replace(next.draft, next.overlaps);
+    const { draft: next, ...overwrites } = await rebase(kind, draft, { changed, newest: newest.data, asText });
+    replace(next, overwrites);
   };
   const change = (fields: Spec, removed?: boolean) => {
     // A removal resets the inputs, which would lose a value that is not part of the form's state yet.
@@ -116,7 +116,7 @@ function Workbench<Spec extends Named>(props: DraftProps<Spec>) {
       planned={{ plan, error: text.error ?? error, request, current }}
       blocked={invalidInputs.value > 0 ? t("Correct the marked fields.") : incomplete}
       conflict={outdated && <Conflict deleted={deleted} onReapply={reapply} onBusy={setSaving} />}
-      overlaps={overlaps}
+      overwritten={overwritten}
       actions={discard}
       onReveal={asText ? (place) => setReveal({ ...place }) : undefined}
       saving={saving}

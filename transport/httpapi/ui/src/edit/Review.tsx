@@ -11,6 +11,8 @@ import { Card, Empty, Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
 import { refresh, writesBlocked } from "../live/live";
 import { Diagnostics, hasChanges, PlanView } from "../pages/apply/PlanView";
+import { Overwritten } from "./Conflict";
+import type { Overwrites } from "./draft";
 import { Problems } from "./fields";
 import type { KindName, ObjectKey } from "./kind";
 import { creates, isNamed, onlyObject } from "./objects";
@@ -27,7 +29,7 @@ interface Props {
   blocked: string;
   /** Replaces the plan if the stored object has changed. */
   conflict: ComponentChildren;
-  overlaps: string[];
+  overwritten: Overwrites;
   actions: ComponentChildren;
   /** Missing if the job file is not being edited. */
   onReveal?: (place: Diagnostic) => void;
@@ -44,7 +46,7 @@ function targetOf({ kind, edited, revision, planned: { plan } }: Props): (Object
 }
 
 export function Review(props: Props) {
-  const { edited, planned, blocked, conflict, overlaps, onReveal, saving, setSaving, onSaved } = props;
+  const { edited, planned, blocked, conflict, overwritten, onReveal, saving, setSaving, onSaved } = props;
   const { plan, error, current } = planned;
   const [failed, setFailed] = useState<ApiError>();
   const target = targetOf(props);
@@ -70,9 +72,12 @@ export function Review(props: Props) {
     if (stored && target) onSaved(target);
   });
 
+  // Saving under another name would leave the stored object in place, and a job would then run twice.
+  const renamed = edited && props.revision !== "" && target && !isNamed(target, edited);
   const taken = plan && target?.revision === "" && !creates(plan, target);
   const hint =
     blocked ||
+    (renamed ? t("The name cannot be changed here. To make a copy, paste this text on the Apply page.") : "") ||
     (taken ? t("This name is already in use. Choose another name.") : "") ||
     (plan && !target ? t("The text must declare this object and nothing else.") : "");
   const denied = denial(props.requires);
@@ -106,18 +111,7 @@ export function Review(props: Props) {
         {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
         {denied && <Notice tone="info">{denied}</Notice>}
         {failed && (failed.status !== 409 || !(conflict || taken)) && <Notice tone="bad">{failed.message}</Notice>}
-        {edited && target && !isNamed(target, edited) && (
-          <Notice tone="warn">
-            {t("The name has changed, so saving creates a copy and keeps {name} as it is.", { name: edited.name })}
-          </Notice>
-        )}
-        {overlaps.length > 0 && (
-          <Notice tone="warn">
-            {t("The newer version has also changed these attributes, and saving replaces its values with yours: {attributes}.", {
-              attributes: overlaps.join(", "),
-            })}
-          </Notice>
-        )}
+        <Overwritten {...overwritten} />
         {conflict || details}
       </div>
     </Card>

@@ -5,8 +5,8 @@ import { asApiError } from "../api/client";
 import { isPassing, retryAfter, type Answer } from "../api/query";
 import type { Definition, JobFile } from "../api/schema";
 import type { Kind, Named } from "./kind";
-import { equal, merge } from "./merge";
-import { onlyObject, parseObject, printObject } from "./objects";
+import { equal, isObject, merge } from "./merge";
+import { mask, onlyObject, parseObject, printObject } from "./objects";
 
 export interface Draft<Spec> {
   /** The stored version on which the edit is based. A new object has an empty revision. */
@@ -57,6 +57,22 @@ export function useConversion<T>(input: string | undefined, convert: (input: str
   return answer;
 }
 
+/** The attributes of a newer version that a draft would replace. */
+export interface Overwrites {
+  overlaps?: string[];
+  /** The page cannot tell whether these have changed, because it sees only their masks. */
+  secrets?: string[];
+}
+
+/** The attributes for which `mine` has another value than the stored secret. */
+function replacedSecrets(mine: unknown, stored: unknown): string[] {
+  if (!isObject(stored)) return [];
+  return Object.keys(stored).filter((name) => {
+    const own = isObject(mine) ? mine[name] : undefined;
+    return stored[name] === mask ? own !== mask : replacedSecrets(own, stored[name]).length > 0;
+  });
+}
+
 /**
  * Applies the changes of a draft to the newest stored version. `changed` is the object of the form, if it differs from the
  * draft's text. `asText` requests a draft for the HCL editor.
@@ -65,14 +81,15 @@ export async function rebase<Spec extends Named>(
   kind: Kind<Spec>,
   draft: Draft<Spec>,
   { changed, newest, asText }: { changed?: Spec; newest: Definition; asText: boolean },
-): Promise<{ draft: Draft<Spec>; overlaps: string[] }> {
+): Promise<{ draft: Draft<Spec> } & Overwrites> {
   const parse = (file: JobFile) => parseObject(kind.name, file, newest.namespace) as Promise<Spec>;
   const next = firstDraft(kind, newest);
   const [base, theirs] = await Promise.all([parse(draft.base.file), parse(newest.file)]);
-  // The other change may be invisible here, such as a new secret. The draft then stays as it was typed.
-  if (equal(base, theirs)) return { draft: { ...draft, base: next.base }, overlaps: [] };
   const mine = changed ?? (await parse({ ...draft.base.file, text: draft.text }));
+  const secrets = replacedSecrets(mine, base);
+  // The other change may be invisible here, such as a new secret. The draft then stays as it was typed.
+  if (equal(base, theirs)) return { draft: { ...draft, base: next.base }, secrets };
   const { merged, overlaps } = (kind.merge ?? merge)(base, mine, theirs);
-  if (asText) return { draft: { base: next.base, text: await printObject(kind.name, merged, newest.file) }, overlaps };
-  return { draft: { ...next, form: toForm(kind, merged) }, overlaps };
+  if (asText) return { draft: { base: next.base, text: await printObject(kind.name, merged, newest.file) }, overlaps, secrets };
+  return { draft: { ...next, form: toForm(kind, merged) }, overlaps, secrets };
 }

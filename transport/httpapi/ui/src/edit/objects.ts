@@ -9,6 +9,9 @@ import type { KindName, Named, ObjectKey } from "./kind";
 /** The name that the history shows as the file of a version that the form has generated. */
 export const formFile = "(form)";
 
+/** The API shows this in place of a secret, and accepts it as "keep the stored value". */
+export const mask = "(redacted)";
+
 /** The key of an object, from its name as the address has it. */
 export const keyOf = (kind: KindName, id: string): ObjectKey =>
   kind === "pool" ? { kind, name: id } : { kind, ...splitJob(id) };

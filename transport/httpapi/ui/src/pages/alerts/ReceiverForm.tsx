@@ -3,6 +3,7 @@ import type { ReceiverSpec } from "../../api/schema";
 import { Card, Notice } from "../../components/Page";
 import { Check, CheckList, Input, Item, ListInput, NameFields, Select, useRestored } from "../../edit/fields";
 import type { Editable, FormProps, Kind } from "../../edit/kind";
+import { mask } from "../../edit/objects";
 import { t } from "../../i18n/i18n";
 import { url } from "../../urls";
 import { destinationOf, valueOf, type Attribute } from "./destination";
@@ -10,9 +11,6 @@ import { allEvents } from "./events";
 
 /** `onlyAdded` is set while the person has chosen that the receiver gets only the events that jobs add. */
 type Receiver = Editable<ReceiverSpec> & { onlyAdded?: boolean };
-
-/** What the API shows in place of a secret, and accepts as "keep the stored value". */
-const mask = "(redacted)";
 
 function DestinationField({ of, spec, change, stored }: FormProps<Receiver> & { of: Attribute }) {
   const { name, label, required, masked, placeholder } = of;

@@ -14,7 +14,7 @@ const Fields = ({ spec, change, stored }: FormProps<Pool>) => (
       <NumberInput
         label={t("Limit")}
         name="limit"
-        hint={t("How many tasks may use the pool at the same time, unless they have a weight.")}
+        hint={t("The number of units. A task takes one, unless it asks for more.")}
         value={spec.limit}
         onChange={(limit) => change({ limit })}
       />
