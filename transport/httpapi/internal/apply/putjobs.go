@@ -71,15 +71,8 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	if err := cmp.Or(checkCounts(sent), authorize(sent)); err != nil {
 		return nil, err
 	}
-	put := new(*sent)
-	if err := checkEdits(v, put); err != nil {
-		return nil, err
-	}
-	if err := keepEditedSecrets(caller, v, put); err != nil {
-		return nil, err
-	}
-	*put = withStoredSecrets(v, *put, readOnly)
-	if err := cmp.Or(checkReceivers(put.Receivers), checkDeclared(v, put), checkApps(v, put.Apps)); err != nil {
+	put, err := checkedObjects(caller, v, *sent)
+	if err != nil {
 		return nil, err
 	}
 	jobs, err := withDefaults(caller, v, put)
@@ -120,6 +113,19 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	command.request, command.readOnly = *put, readOnly
 	command.warnings = append(command.warnings, appWarnings(v, put)...)
 	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
+}
+
+// checkedObjects returns a copy of a request with the stored secrets that it keeps. It checks the request's edits, and its
+// objects other than jobs.
+func checkedObjects(caller *auth.Caller, v *fsm.View, put api.PutJobs) (*api.PutJobs, error) {
+	if err := checkEdits(v, &put); err != nil {
+		return nil, err
+	}
+	if err := keepEditedSecrets(caller, v, &put); err != nil {
+		return nil, err
+	}
+	put = withStoredSecrets(v, put, !caller.IsApplier())
+	return &put, cmp.Or(checkReceivers(put.Receivers), checkDeclared(v, &put), checkApps(v, put.Apps))
 }
 
 // checkCounts refuses a request with more declarations than a cluster can have, or with a job that appears twice,
