@@ -34,7 +34,7 @@ var alertMutants = []mutant{
 	},
 	{
 		name: "receiver-secrets-shown", promise: "P9", breaks: "viewers read the credentials of receivers",
-		edits: []edit{{"transport/httpapi/internal/alerts/receivers.go", "*r.Spec.Redacted()", "r.Spec"}},
+		edits: []edit{{"transport/httpapi/internal/alerts/receivers.go", "*r.Spec.Explicit().Redacted()", "r.Spec"}},
 		test:  "TestSecretsOfReceiversDoNotShow", in: "./transport/httpapi",
 	},
 }

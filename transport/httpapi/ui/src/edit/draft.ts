@@ -66,11 +66,11 @@ export interface Overwrites {
 
 /** The attributes for which `mine` has another value than the stored secret. */
 function replacedSecrets(mine: unknown, stored: unknown): string[] {
-  if (!isObject(stored)) return [];
-  return Object.keys(stored).filter((name) => {
-    const own = isObject(mine) ? mine[name] : undefined;
-    return stored[name] === mask ? own !== mask : replacedSecrets(own, stored[name]).length > 0;
-  });
+  const fieldsOf = (value: unknown) => new Map(isObject(value) || Array.isArray(value) ? Object.entries<unknown>(value) : []);
+  const own = fieldsOf(mine);
+  const isReplaced = ([name, value]: [string, unknown]) =>
+    value === mask ? own.get(name) !== mask : replacedSecrets(own.get(name), value).length > 0;
+  return [...fieldsOf(stored)].filter(isReplaced).map(([name]) => name);
 }
 
 /**
