@@ -14,7 +14,7 @@ function Sentence({ change }: { change: SpecChange }) {
     unset: t("is no longer set; it was {old}", names),
     changed: t("changes from {old} to {new}", names),
     secret: t("has a new secret value"),
-    items: [now && t("gains {new}", names), old && t("loses {old}", names)].filter(Boolean).join(" "),
+    items: !old ? t("gains {new}", names) : !now ? t("loses {old}", names) : t("gains {new} and loses {old}", names),
   };
   const values: Record<string, ComponentChildren> = {
     "{old}": <del class="removed">{old}</del>,

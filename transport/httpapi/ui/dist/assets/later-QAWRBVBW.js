@@ -280,9 +280,10 @@ XXL-JOB 处理器`)};return t(P,{title:r(`Tasks
 设置为 {new}`,a),unset:r(`is no longer set; it was {old}
 不再设置，原为 {old}`,a),changed:r(`changes from {old} to {new}
 从 {old} 改为 {new}`,a),secret:r(`has a new secret value
-更换了机密值`),items:[s&&r(`gains {new}
-新增 {new}`,a),o&&r(`loses {old}
-移除 {old}`,a)].filter(Boolean).join(" ")},l={"{old}":t("del",{class:"removed",children:o}),"{new}":t("ins",{class:"added",children:s})};return t(h,{children:i[n].split(/(\{old\}|\{new\})/).map((c,m)=>m%2?l[c]:c)})}function rn({changes:e}){return t("ul",{class:"changes","aria-label":r(`Changes
+更换了机密值`),items:o?s?r(`gains {new} and loses {old}
+新增 {new}，移除 {old}`,a):r(`loses {old}
+移除 {old}`,a):r(`gains {new}
+新增 {new}`,a)},l={"{old}":t("del",{class:"removed",children:o}),"{new}":t("ins",{class:"added",children:s})};return t(h,{children:i[n].split(/(\{old\}|\{new\})/).map((c,m)=>m%2?l[c]:c)})}function rn({changes:e}){return t("ul",{class:"changes","aria-label":r(`Changes
 变更`),children:[e.slice(0,Ds).map(n=>t("li",{children:[t("code",{children:Fs(n).path})," ",t(Cu,{change:n})]},n.path)),e.length>Ds&&t("li",{children:r(`and {n} more
 另有 {n} 项`,{n:e.length-Ds})})]})}var Pt=100,Nn=({jobs:e,pools:n=[],receivers:o=[],declared:s=[]})=>e.some(a=>a.action!=="none")||[...n,...o,...s].some(({changed:a})=>a),nr=({created:e,changed:n})=>e?"create":n?"update":"none",or=({of:e})=>e.length>Pt?t(B,{children:r(`and {n} more
 另有 {n} 项`,{n:e.length-Pt})}):null;function Ul({of:e=[]}){return t(h,{children:e.slice(0,Pt).map(n=>t(k,{tone:"warn",children:n},n))})}function rr({error:e,onReveal:n}){return e.diagnostics.length===0?t(k,{tone:"bad",children:e.message}):t(h,{children:[e.diagnostics.slice(0,Pt).map((o,s)=>t(k,{tone:o.warning?"warn":"bad",children:[o.line>0&&t("button",{class:"link place",onClick:()=>n(o),children:[o.file,":",o.line,":",o.column]})," ",t("strong",{lang:"en",children:o.summary}),t("p",{lang:"en",children:o.detail})]},s)),t(or,{of:e.diagnostics})]})}function _u({change:e}){let n=o=>t(S,{at:o,zone:e.timezone});return t(ne,{rows:[[r(`Last run
