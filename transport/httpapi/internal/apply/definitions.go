@@ -94,14 +94,16 @@ func storedFile(v *fsm.View, key model.ObjectKey) (api.JobFile, api.PutJobs) {
 	return file, contentOf(content)
 }
 
-// parseSource parses the block from which a job was applied. It fails if the block needs other parts of its files, or would
-// now have another result.
+// parseSource parses the block from which a job was applied. It fails if the block needs other parts of its files, declares
+// other objects, or would now have another result.
 func parseSource(v *fsm.View, version *model.JobVersion) (api.PutJobs, bool) {
 	if version.Source == nil {
 		return api.PutJobs{}, false
 	}
 	content, _ := parseFile(v, defaultFilename, []byte(version.Source.Text), version.Namespace)
-	if len(content.Jobs) != 1 {
+	others := content
+	others.Jobs = nil
+	if len(content.Jobs) != 1 || !others.Empty() {
 		return content, false
 	}
 	return content, version.ExplicitSpec().ResultsFrom(&content.Jobs[0], defaultsForEdit(v, version))
