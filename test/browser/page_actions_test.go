@@ -404,10 +404,10 @@ func testTextStaysText(t *testing.T, s *site) {
 	tab.SetViewport(1920, 1080, false)
 	for _, path := range []string{
 		"/", "/jobs?q=markup", "/jobs?job=" + url.QueryEscape(markup), "/jobs/default/markup/history", "/jobs/default/markup/versions", "/runs?q=markup", "/runs/" + run + "?task=prints",
-		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/apply?job=markup", "/edit?job=markup", "/tables",
+		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/edit?job=markup&view=hcl", "/edit?job=markup", "/tables",
 	} {
 		tab.Open(s.base + "/ui" + path)
-		if strings.HasPrefix(path, "/apply") { // selectors do not reach into the editor's shadow root
+		if strings.HasSuffix(path, "view=hcl") { // selectors do not reach into the editor's shadow root
 			tab.WaitFor("the editor shows the text", editorRoot+" && "+editorText+`.includes("<script>alert(1)</script>")`)
 		} else {
 			tab.WaitText("main :is(td, p, div, a)", "<script>alert(1)</script>")

@@ -211,7 +211,8 @@ func kept(q question, before, after any) error {
 	case map[string]any:
 		a, _ := after.(map[string]any)
 		for name, value := range b {
-			if name == "index" || slices.Contains(q.moving, name) {
+			// The ID of a group of failures is not stored. Each version derives it from its own rule for grouping.
+			if name == "index" || name == "failure_group" || slices.Contains(q.moving, name) {
 				continue
 			}
 			err := kept(q, value, a[name])
