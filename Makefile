@@ -178,12 +178,12 @@ mutants: ## insert deliberate bugs one at a time, and check that a test catches 
 failpoints: ## kill agents at chosen points in the code, and check that they recover; takes several minutes
 	$(GO) test -count=1 -timeout 60m -run '$(KILLS)' $(TESTFLAGS) ./test/e2e
 
-# An older program, for the scenario of an upgrade: how many commits back.
-CHAOS       ?= 30m
+# Rounds of all scenarios begin until CHAOS has passed. The scenario "upgrade" starts from the program of CHAOS_BACK commits ago.
+CHAOS       ?= 1s
 CHAOS_BACK  ?= 20
 
 .PHONY: chaos
-chaos: ## inject faults into real clusters for CHAOS (default 30m); set CHAOS_SEED to repeat a run
+chaos: ## inject every kind of fault into real clusters once, or repeatedly with CHAOS=6h; CHAOS_SEED repeats a run
 	old=$$(mktemp -d)
 	trap 'rm -rf "$$old"' EXIT
 	if git rev-parse -q --verify HEAD~$(CHAOS_BACK) >/dev/null; then

@@ -68,8 +68,8 @@ func scenarios() []scenario {
 	}
 }
 
-// TestChaos plays the scenarios that make test-system has time for; with CHAOS set, the
-// whole list for that long; with CHAOS_ONLY set, those that match it.
+// TestChaos plays the scenarios that make test-system has time for. With CHAOS set, it plays all scenarios, in complete
+// rounds until that time has passed. CHAOS_ONLY selects scenarios by name.
 func TestChaos(t *testing.T) {
 	if err := cluster.CheckNetworks(); err != nil && hurried() {
 		t.Skip(err)
@@ -88,7 +88,7 @@ func TestChaos(t *testing.T) {
 	}
 	length := os.Getenv("CHAOS")
 	if length == "" {
-		playAll(t, r, list, time.Time{})
+		playAll(t, r, list)
 		return
 	}
 	d, err := time.ParseDuration(length)
@@ -96,9 +96,9 @@ func TestChaos(t *testing.T) {
 		t.Fatalf("CHAOS: %v", err)
 	}
 	end := time.Now().Add(d)
-	for round := 1; time.Now().Before(end); round++ {
+	for round := 1; round == 1 || time.Now().Before(end); round++ {
 		r.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
-		playAll(t, r, list, end)
+		playAll(t, r, list)
 		t.Logf("end of round %d", round)
 	}
 }
@@ -134,14 +134,10 @@ func chosen() ([]scenario, error) {
 	return list, nil
 }
 
-// playAll plays a list until the end, if there is one. A scenario that has begun
-// is finished.
-func playAll(t *testing.T, r *rand.Rand, list []scenario, end time.Time) {
+// playAll plays each scenario of the list once.
+func playAll(t *testing.T, r *rand.Rand, list []scenario) {
 	for _, s := range list {
 		own := fork(r)
-		if !end.IsZero() && time.Now().After(end) {
-			return
-		}
 		t.Run(s.name, func(t *testing.T) {
 			if hurried() { // a long run holds the cluster to its promised times, so it has the machine to itself
 				t.Parallel()

@@ -17,8 +17,9 @@
 //   - Within 10 s after the last fault is removed, the nodes agree on one leader and one state, and fires are on time.
 //     No run stays active without a process.
 //
-// "go test" runs a selection of scenarios once. With CHAOS=30m, it repeats all scenarios for that long, in a random
-// order. It prints the seed of that order, and CHAOS_SEED reproduces it.
+// "go test" runs a selection of scenarios once. With CHAOS set to a duration, as in "make chaos", it runs every scenario
+// once, and begins further rounds until that time has passed. It prints the seed of their random order, and CHAOS_SEED
+// reproduces it.
 //
 // The tests need root, the ip command and TUN devices. A scenario that needs more, such as a loop device, mkfs.ext4 or
 // an older version of rota, names the missing requirement when it is skipped.
