@@ -119,7 +119,7 @@ screenshots: ## take the screenshots in docs/images from rota dev --demo; needs 
 	ROTA_SCREENSHOTS=$(CURDIR)/docs/images $(GO) test -count=1 -v -run '^TestDemo$$' ./test/browser
 
 .PHONY: golden
-golden: ## regenerate the expected outputs of tests and docs/cli.md; review the diff before you commit it
+golden: ## regenerate the expected outputs of tests and docs/reference/cli.md; review the diff before you commit it
 	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do
 	  $(GO) test "$$pkg" -update
 	done

@@ -3,7 +3,7 @@ package fsm
 import "github.com/rota-scheduler/rota/fsm/model"
 
 // The files done*.go decide when work is done. Alerts, followers, waits, heal, backfill, health and "rota why" all call
-// them. docs/making-up.md describes the rule for users:
+// them. docs/runs/heal-and-backfill.md describes the rule for users:
 //
 //  1. A side run changes nothing for the regular work of its job (done_run.go).
 //  2. Any other run counts for its run.time, whatever started it.

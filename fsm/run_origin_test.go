@@ -235,7 +235,7 @@ func (f originFates) byOperation() map[string]string {
 	}
 }
 
-// fatesByOrigin specifies what happens to a waiting run; docs/runs.md has a summary. The fates are:
+// fatesByOrigin specifies what happens to a waiting run; docs/runs/start-pause-retry.md has a summary. The fates are:
 //
 //   - kept: the run starts as it would have, with its version of the job.
 //   - held: it waits until the job is resumed.

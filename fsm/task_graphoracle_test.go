@@ -26,7 +26,7 @@ type scriptedTask struct {
 
 const exitSkip = 3
 
-// statesByTheManual returns the final state of each task, following docs/tasks.md and docs/pipelines.md. It uses no code
+// statesByTheManual returns the final state of each task, following docs/jobs/tasks.md and docs/jobs/pipelines.md. It uses no code
 // of the product. The tasks are in topological order. atStop is nil, or has the states that were final when the run was
 // cancelled.
 func statesByTheManual(tasks []scriptedTask, atStop map[string]string) map[string]string {

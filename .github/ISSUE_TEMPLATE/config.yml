@@ -4,5 +4,5 @@ contact_links:
     url: https://github.com/rota-scheduler/rota/security/advisories/new
     about: Report security problems privately, not in an issue.
   - name: Troubleshooting
-    url: https://github.com/rota-scheduler/rota/blob/HEAD/docs/troubleshooting.md
+    url: https://github.com/rota-scheduler/rota/blob/HEAD/docs/troubleshooting/README.md
     about: Look up common symptoms, their causes and their fixes.

@@ -8,7 +8,7 @@ import (
 
 // Origin describes what started a run, and which time the run is for. Code that creates a run sets it with
 // [Run.SetOrigin]. Code that treats runs differently asks the methods of this file instead of comparing triggers.
-// docs/runs.md describes the resulting behavior.
+// docs/runs/start-pause-retry.md describes the resulting behavior.
 type Origin struct {
 	// Trigger is one of [Triggers].
 	Trigger string

@@ -31,7 +31,7 @@ type use struct {
 	refused, allowed string
 }
 
-// usesByAttribute classifies each attribute of a task that takes references. docs/api.md has the same list.
+// usesByAttribute classifies each attribute of a task that takes references. docs/reference/http-api.md has the same list.
 var usesByAttribute = map[string][]use{
 	"command": {
 		{Task{Name: "t", Driver: DriverShell, Command: "echo " + param}, "x; id", ""},
@@ -112,7 +112,7 @@ func TestEveryAttributeWithReferencesIsClassified(t *testing.T) {
 	found := map[string]bool{}
 	for attribute := range task.Texts() {
 		if found[attribute] = true; usesByAttribute[attribute] == nil {
-			t.Errorf("%s takes references: decide in Task.places what an operator may put there, and list it in usesByAttribute and docs/api.md", attribute)
+			t.Errorf("%s takes references: decide in Task.places what an operator may put there, and list it in usesByAttribute and docs/reference/http-api.md", attribute)
 		}
 	}
 	if len(found) != len(usesByAttribute) {

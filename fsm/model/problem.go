@@ -86,7 +86,7 @@ type problemKind struct {
 
 // To add a kind of problem, add a row, and detect it in a check of scheduling/report/health/checks.go. Give it a
 // subject that stays the same while it lasts, and set OverdueAt if it can be intended. If detecting it takes a pass
-// over all jobs, extend scheduling/report/internal/needs. Describe it in docs/problems.md.
+// over all jobs, extend scheduling/report/internal/needs. Describe it in docs/cluster/health.md.
 var problemKinds = func() map[string]problemKind {
 	// A problem that is defined by a duration or by repetition has already lasted, so two checks in a row suffice.
 	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 10e9}, problemKind{delay: 300e9}

@@ -18,13 +18,11 @@ func TestQuotedMessages(t *testing.T) {
 	// They stand in the first column of a table, or alone in a list.
 	place := regexp.MustCompile("(?m)^\\|[^|]*|^- `[^`]*`$")
 	quote := regexp.MustCompile("`([^`{]*)[^`]*`")
-	for _, page := range []string{"docs/troubleshooting.md", "docs/metrics.md"} {
-		// A page includes the pages in the directory of the same name.
-		files, err := filepath.Glob(filepath.Join(root, strings.TrimSuffix(page, ".md"), "*.md"))
+	for _, page := range []string{"docs/troubleshooting/*.md", "docs/reference/metrics.md"} {
+		files, err := filepath.Glob(filepath.Join(root, page))
 		if err != nil {
 			t.Fatal(err)
 		}
-		files = append(files, filepath.Join(root, page))
 		var places []string
 		for _, file := range files {
 			places = append(places, place.FindAllString(read(t, file), -1)...)

@@ -76,7 +76,7 @@ func nomadProgram(t *testing.T) string {
 	t.Helper()
 	path, err := exec.LookPath("nomad")
 	if err != nil {
-		t.Fatalf("%v; see docs/performance.md for how to install Nomad", err)
+		t.Fatalf("%v; see docs/reference/performance.md for how to install Nomad", err)
 	}
 	return path
 }

@@ -73,7 +73,7 @@ var peerMeasurements = []peerMeasurement{
 	{name: "idle", measure: (*trial).idle, rounds: 1, light: true},
 }
 
-// TestPeers measures rota beside Nomad. docs/performance.md describes the method.
+// TestPeers measures rota beside Nomad. docs/reference/performance.md describes the method.
 func TestPeers(t *testing.T) {
 	if os.Getenv("ROTA_BENCH") != "peers" {
 		t.Skip("make bench-peers runs it")

@@ -85,7 +85,7 @@ func startProvider(t *testing.T, redirect, secret, groups string) (*server, stri
 // example returns the code block of a language in the manual's page on signing in.
 func example(t *testing.T, language string) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/operations/sign-in.md")
+	page, err := os.ReadFile("../../docs/cluster/sign-in.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,7 @@ func TestNeovim(t *testing.T) {
 	if _, err := exec.LookPath("nvim"); err != nil {
 		t.Skip("nvim is not installed; run make deps as root")
 	}
-	page, err := os.ReadFile("../../docs/editors.md")
+	page, err := os.ReadFile("../../docs/jobs/editors.md")
 	script, pathErr := filepath.Abs("testdata/neovim.lua")
 	_, settings, _ := strings.Cut(string(page), "```lua\n")
 	settings, _, _ = strings.Cut(settings, "```")

@@ -46,7 +46,7 @@ job "old" {
 }
 `
 
-// TestJobsFromGit exports a cluster into a repository, and then follows the recipe of docs/git.md.
+// TestJobsFromGit exports a cluster into a repository, and then follows the recipe of docs/jobs/deploy-from-git.md.
 func TestJobsFromGit(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

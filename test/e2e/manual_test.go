@@ -34,24 +34,24 @@ func TestManualWebhook(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	url, next := receiveOne(t)
-	job := example(t, "alerts-reference.md", "hook_secret")
+	job := example(t, "reference/receivers.md", "hook_secret")
 	apply(t, c, strings.NewReplacer("https://alerts.example.com", url, "/usr/local/bin/extract", failingProgram(t)).Replace(job))
 	ask(t, c, c.Nodes[0], "run", "nightly")
 	header, body := next()
 
-	if diff := cmp.Diff(jsonKeys(t, example(t, "alerts-reference.md", `"schema"`)), jsonKeys(t, body)); diff != "" {
+	if diff := cmp.Diff(jsonKeys(t, example(t, "reference/receivers.md", `"schema"`)), jsonKeys(t, body)); diff != "" {
 		t.Errorf("fields of the message (-manual +sent):\n%s", diff)
 	}
 	signature := header.Get(send.HeaderSignature)
 	env := []string{"secret=change me", "body=" + body, "timestamp=" + header.Get(send.HeaderTimestamp), "signature=" + signature}
-	if got := runScript(t, "sh", example(t, "alerts-reference.md", "openssl"), env); !strings.HasSuffix(got, " "+strings.TrimPrefix(signature, "v1=")+"\n") {
+	if got := runScript(t, "sh", example(t, "reference/receivers.md", "openssl"), env); !strings.HasSuffix(got, " "+strings.TrimPrefix(signature, "v1=")+"\n") {
 		t.Errorf("openssl computes %q, the request has %q", got, signature)
 	}
 	const call = `
 from os import environ as e
 headers = {"Rota-Timestamp": e["timestamp"], "Rota-Signature": e["signature"]}
 print(*(check(e["secret"].encode(), headers, body.encode()) for body in (e["body"], e["body"] + " ")))`
-	if got := runScript(t, "python3", example(t, "alerts-reference.md", "def check")+call, env); got != "True False\n" {
+	if got := runScript(t, "python3", example(t, "reference/receivers.md", "def check")+call, env); got != "True False\n" {
 		t.Errorf("the check in Python, of the body and of a changed one: %q", got)
 	}
 }
@@ -65,7 +65,7 @@ func TestManualChat(t *testing.T) {
 	defer server.Close()
 	awaitFormat(t, c.Nodes[0])
 	putSecret(t, c, c.Nodes[0], "slack-url", server.URL+slack.Path())
-	apply(t, c, example(t, "alerts.md", "slack-url")+fmt.Sprintf("job \"nightly\" {\n task \"t\" { command = %q }\n}", failingProgram(t)))
+	apply(t, c, example(t, "runs/alerts.md", "slack-url")+fmt.Sprintf("job \"nightly\" {\n task \"t\" { command = %q }\n}", failingProgram(t)))
 	ask(t, c, c.Nodes[0], "run", "nightly")
 	cluster.Eventually(t, settleWithin, "the message", func() error {
 		if got := slack.Texts(); len(got) != 1 || !regexp.MustCompile(`(?s)nightly failed.*exit code 3.*no space left`).MatchString(got[0]) {
@@ -78,7 +78,7 @@ func TestManualChat(t *testing.T) {
 // TestManualCron: rota cron prints what the manual shows.
 func TestManualCron(t *testing.T) {
 	t.Parallel()
-	command, want, _ := strings.Cut(example(t, "schedules.md", "$ rota cron"), "\n")
+	command, want, _ := strings.Cut(example(t, "jobs/schedules.md", "$ rota cron"), "\n")
 	if got := runScript(t, "sh", strings.Replace(command, "$ rota", `"$rota"`, 1), []string{"rota=" + cluster.Binary(t)}); got != want {
 		t.Errorf("%s\n%swant\n%s", command, got, want)
 	}

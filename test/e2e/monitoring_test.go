@@ -86,10 +86,10 @@ func TestMonitoringPage(t *testing.T) {
 		}
 		promtool(t, string(page), "check", "metrics")
 	}
-	manual := shipped(t, "../metrics.md")
+	manual := shipped(t, "../reference/metrics.md")
 	for name := range metricTypes(t, c) {
 		if !strings.HasPrefix(name, "rota_supervisor_") && !strings.Contains(manual, "`"+name+"`") {
-			t.Errorf("docs/metrics.md lacks %s", name)
+			t.Errorf("docs/reference/metrics.md lacks %s", name)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // This file lists the drivers and states of TestReadersInEveryState. The names of the states are those of
-// docs/watching.md, and the kinds of waits those of "rota ready --help".
+// docs/runs/status.md, and the kinds of waits those of "rota ready --help".
 
 const (
 	readerOutput   = "printed-by-main"

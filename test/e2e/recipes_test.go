@@ -34,7 +34,7 @@ type recipeBench struct {
 	keyFile string
 }
 
-// TestRecipes runs the jobs and the commands of docs/recipes.md.
+// TestRecipes runs the jobs and the commands of docs/jobs/recipes.md.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
 	needPrograms(t, "curl", "gzip", "bash")
@@ -174,7 +174,7 @@ func (b *recipeBench) block(text string) string {
 		`"db1"`, `"n2"`, `"sftp1"`, `"n2"`, "/srv/inbox", b.path("inbox"),
 		`"postgres"`, user, `"root"`, user, "/var/backups/shop", b.dir,
 		"192.0.2.11:7700", b.c.HTTPAddrs()[0],
-	).Replace(example(b.t, "recipes.md", text))
+	).Replace(example(b.t, "jobs/recipes.md", text))
 }
 
 // apply applies the file of a job. Its schedule ends in the past, so that the time of day cannot affect the test.

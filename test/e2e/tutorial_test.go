@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// TestTutorial follows docs/tutorial.md with the job files of that page.
+// TestTutorial follows docs/tutorials/nightly-pipeline.md with the job files of that page.
 func TestTutorial(t *testing.T) {
 	t.Parallel()
 	b := &pipelineBench{t: t, c: cluster.Start(t, cluster.Options{Nodes: 1}), dir: t.TempDir()}
@@ -22,15 +22,15 @@ func TestTutorial(t *testing.T) {
 			t.Errorf("rota try %v lacks %q: %+v", flags, want, r)
 		}
 	}
-	try(example(t, "tutorial.md", `task "greet"`), "working on 2026-03-01")
+	try(example(t, "tutorials/nightly-pipeline.md", `task "greet"`), "working on 2026-03-01")
 
 	for day, rows := range map[string]string{"01": "tea,3\ncoffee,4\n", "02": "tea,9\n", "03": ""} {
 		b.write(filepath.Join(b.dir, "sales-2026-03-"+day+".csv"), rows)
 	}
-	job := strings.ReplaceAll(example(t, "tutorial.md", `task "arrived"`), "/tmp", b.dir)
+	job := strings.ReplaceAll(example(t, "tutorials/nightly-pipeline.md", `task "arrived"`), "/tmp", b.dir)
 	try(job, "test -e "+b.dir+"/sales-2026-03-01.csv", "--dry-run")
 	try(job, "==> fetch")
-	job = strings.TrimSuffix(job, "}\n") + example(t, "tutorial.md", `task "publish"`) + "}\n"
+	job = strings.TrimSuffix(job, "}\n") + example(t, "tutorials/nightly-pipeline.md", `task "publish"`) + "}\n"
 	try(job, "its condition is false", "--stub", `sum={"rows": 0}`)
 	apply(t, b.c, job)
 	id := b.start("sales", "--time", "2026-03-02")

@@ -30,8 +30,8 @@ func TestPackagesFromAClone(t *testing.T) {
 	}
 	run("git clone --quiet --depth=1 --no-tags 'file://" + repository + "' .")
 
-	build := cluster.CodeBlocks(t, filepath.Join(clone, "docs/operations/install.md"), "Install", 2)[0]
-	if other := cluster.CodeBlocks(t, filepath.Join(clone, "docs/start.md"), "2. Create a cluster", 4)[0]; other != build {
+	build := cluster.CodeBlocks(t, filepath.Join(clone, "docs/cluster/install.md"), "Install", 2)[0]
+	if other := cluster.CodeBlocks(t, filepath.Join(clone, "docs/tutorials/quick-start.md"), "2. Create a cluster", 4)[0]; other != build {
 		t.Errorf("the quick start builds with %q, but the install page with %q", other, build)
 	}
 	run(build)

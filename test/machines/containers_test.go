@@ -23,7 +23,7 @@ const (
 func prepareRootless(t *testing.T, g *guest.Guest) {
 	t.Helper()
 	g.Run(t, "ip route add default via "+guest.HostIP) // pasta needs a gateway, even if that leads nowhere
-	steps := manual(t, "drivers.md", "Run containers without root", 1)[0]
+	steps := manual(t, "jobs/containers.md", "Run containers without root", 1)[0]
 	g.Run(t, strings.ReplaceAll(steps, "FIRST-LAST", "200000-265535"))
 }
 
@@ -83,9 +83,9 @@ func TestCompose(t *testing.T) {
 				g.Write(t, "hello.hcl", umaskJob)
 				g.Run(t, "systemctl start "+engine+".socket")
 				g.Run(t, fmt.Sprintf("%[1]s load -i image.tar; %s | %[1]s import - %[3]s", engine, packBusybox, busyboxImage))
-				for _, steps := range manual(t, "operations/containers.md", "Start a cluster with Compose", 2) {
+				for _, steps := range manual(t, "cluster/container-image.md", "Start a cluster with Compose", 2) {
 					if engine == "podman" {
-						steps = strings.Replace(steps, "docker compose up --detach\n", manual(t, "operations/containers.md", "With podman", 1)[0], 1)
+						steps = strings.Replace(steps, "docker compose up --detach\n", manual(t, "cluster/container-image.md", "With podman", 1)[0], 1)
 					}
 					g.Run(t, strings.ReplaceAll(steps, "docker compose", engine+" compose"))
 				}

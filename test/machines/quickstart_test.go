@@ -17,7 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/test/guest"
 )
 
-// TestQuickStart runs the commands of docs/start.md on three servers and a worker. The resulting cluster must then lose
+// TestQuickStart runs the commands of docs/tutorials/quick-start.md on three servers and a worker. The resulting cluster must then lose
 // no scheduled time to reloads, a reboot and power cuts. TestDev covers the first step of the page.
 func TestQuickStart(t *testing.T) {
 	long(t)
@@ -45,7 +45,7 @@ func TestQuickStart(t *testing.T) {
 
 func createCluster(t *testing.T, deb string, nodes []*guest.Guest) *site {
 	t.Helper()
-	steps := manual(t, "start.md", "2. Create a cluster", 4)[1:] // TestPackagesFromAClone covers the build
+	steps := manual(t, "tutorials/quick-start.md", "2. Create a cluster", 4)[1:] // TestPackagesFromAClone covers the build
 	for _, g := range nodes {
 		g.Copy(t, deb, filepath.Base(deb))
 		g.Run(t, steps[0])
@@ -53,7 +53,7 @@ func createCluster(t *testing.T, deb string, nodes []*guest.Guest) *site {
 	nodes[0].Run(t, steps[1])
 	nodes[0].Run(t, strings.TrimSpace(steps[2])+" || true") // as the page says, its last command may come too early
 	s := connect(t, nodes[:3])
-	nodes[0].Run(t, manual(t, "start.md", "3. Add a worker", 1)[0])
+	nodes[0].Run(t, manual(t, "tutorials/quick-start.md", "3. Add a worker", 1)[0])
 	s.nodes = nodes
 	s.waitReady(t)
 	wantText(t, "the output of rota doctor on the worker", doctor(nodes[3]), trialStarted)
@@ -62,7 +62,7 @@ func createCluster(t *testing.T, deb string, nodes []*guest.Guest) *site {
 
 func runPipeline(t *testing.T, s *site) {
 	t.Helper()
-	steps := manual(t, "start.md", "4. Run a pipeline", 2)
+	steps := manual(t, "tutorials/quick-start.md", "4. Run a pipeline", 2)
 	s.servers[0].Write(t, "report.hcl", steps[0])
 	out := s.servers[0].Run(t, steps[1])
 	for _, g := range s.nodes {
@@ -73,7 +73,7 @@ func runPipeline(t *testing.T, s *site) {
 func getAlert(t *testing.T, server *guest.Guest) {
 	t.Helper()
 	url, received := startWebhook(t)
-	steps := manual(t, "start.md", "5. Get an alert", 3)
+	steps := manual(t, "tutorials/quick-start.md", "5. Get an alert", 3)
 	server.Write(t, "alerts.hcl", steps[0])
 	server.Pipe(t, strings.NewReader(url), steps[1])
 	wantText(t, "the output of rota why", server.Run(t, "set +e\n"+steps[2]), "publish", "exit code 3")
@@ -113,7 +113,7 @@ func startWebhook(t *testing.T) (url string, received func() string) {
 
 func signIn(t *testing.T, server *guest.Guest, user *guest.Shell) {
 	t.Helper()
-	steps := manual(t, "start.md", "6. Sign in from your own machine", 2)
+	steps := manual(t, "tutorials/quick-start.md", "6. Sign in from your own machine", 2)
 	token := regexp.MustCompile(`rota_\S{20,}`).FindString(server.Run(t, steps[0]))
 	wantText(t, "the output of rota jobs", user.Run(t, strings.Replace(steps[1], "rota_…", token, 1)), "report")
 }

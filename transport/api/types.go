@@ -506,7 +506,7 @@ type Diagnostic struct {
 	Warning bool `json:"warning,omitempty"`
 }
 
-// Error codes. docs/api.md gives the HTTP status of each.
+// Error codes. docs/reference/http-api.md gives the HTTP status of each.
 const (
 	CodeBadRequest = "bad_request"
 	CodeInvalid    = "invalid"

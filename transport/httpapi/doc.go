@@ -46,7 +46,7 @@
 //
 // Without a leader, reads from the replica continue and writes get 503. If the leader dies during a write, the response
 // is 504 "unknown_fate". A request that starts a run can then be repeated safely with the same Idempotency-Key;
-// docs/api.md describes how to repeat other writes.
+// docs/reference/http-api.md describes how to repeat other writes.
 //
 // If the node that ran an attempt is gone, the output is read from a copy. Without a copy, the response has only the
 // replicated tail, and the header X-Rota-Log-Source: tail. A panic in a handler results in a 500 for that request and

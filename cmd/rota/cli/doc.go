@@ -1,7 +1,7 @@
 // Package cli implements rota's command line.
 //
 // Most commands call the HTTP API of one agent, which can be any server of the cluster. The address comes from a flag,
-// an environment variable or a context, and defaults to the agent on this machine; docs/cli.md gives the order.
+// an environment variable or a context, and defaults to the agent on this machine; docs/reference/cli.md gives the order.
 // Commands that only process files or expressions, such as validate, fmt and cron, need no cluster.
 //
 // Results go to stdout, as a table or, with -o json, as the JSON of the API. Errors and progress go to stderr.

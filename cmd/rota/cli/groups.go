@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// commandGroups assigns each top-level command to a task. The help text, docs/cli.md and the man page list the groups
+// commandGroups assigns each top-level command to a task. The help text, docs/reference/cli.md and the man page list the groups
 // and their commands in this order.
 //
 // To add a command, list it here and in Commands of its package, and give it an Example. Name its arguments as other

@@ -30,7 +30,7 @@ func TestDocumentsDescribeTheSourceVersion(t *testing.T) {
 	version := regexp.QuoteMeta(strings.TrimPrefix(sourceVersion, "v"))
 	for file, pattern := range map[string]string{
 		"CHANGELOG.md":               `^# Changes\n(?:[^#\n].*\n|\n)*## \[` + version + `\]`,
-		"docs/operations/upgrade.md": fmt.Sprintf(`\n\| %s \|[^|]*\| %d \|`, version, model.Format),
+		"docs/cluster/upgrade.md": fmt.Sprintf(`\n\| %s \|[^|]*\| %d \|`, version, model.Format),
 	} {
 		text, err := os.ReadFile("../../../" + file)
 		if err != nil {

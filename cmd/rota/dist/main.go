@@ -1,5 +1,5 @@
 // Command dist writes the man pages, the completions and the manual that packages contain. It must run
-// in the root of the repository. Its test generates docs/cli.md from the same commands.
+// in the root of the repository. Its test generates docs/reference/cli.md from the same commands.
 package main
 
 import (

@@ -43,8 +43,8 @@ func TestRewriteLinks(t *testing.T) {
 		"v0.0.0-20260102030405-0123456789ab": "0123456789ab",
 		"v1.2.4-0.20260102030405-0123456789ab+dirty": "0123456789ab",
 	} {
-		got := rewriteLinks("operations/install.md", "[a](../cli.md#rota) and [b](../../CONTRIBUTING.md#releases)", version)
-		if want := "[a](../cli.md#rota) and [b](https://github.com/rota-scheduler/rota/blob/" + revision + "/CONTRIBUTING.md#releases)"; got != want {
+		got := rewriteLinks("cluster/install.md", "[a](../reference/cli.md#rota) and [b](../../CONTRIBUTING.md#releases)", version)
+		if want := "[a](../reference/cli.md#rota) and [b](https://github.com/rota-scheduler/rota/blob/" + revision + "/CONTRIBUTING.md#releases)"; got != want {
 			t.Errorf("%s: got %q, want %q", version, got, want)
 		}
 	}

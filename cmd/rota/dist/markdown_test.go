@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli"
 )
 
-// referenceHead is what docs/cli.md says of all commands.
+// referenceHead is what docs/reference/cli.md says of all commands.
 //
 //go:embed reference.txt
 var referenceHead string
@@ -20,7 +20,7 @@ var referenceHead string
 // flagColumns is the width of the list of flags.
 const flagColumns = 110
 
-// reference returns docs/cli.md: the introduction, a table for each group of commands, and the help of each command.
+// reference returns docs/reference/cli.md: the introduction, a table for each group of commands, and the help of each command.
 func reference(root *cobra.Command) []byte {
 	var b bytes.Buffer
 	b.WriteString(strings.TrimRight(referenceHead, "\n") + "\n")

@@ -11,7 +11,7 @@ import (
 // userPages returns the English pages of the manual that are written for users, without the generated reference.
 func userPages(t *testing.T) (pages []string) {
 	t.Helper()
-	excluded := regexp.MustCompile(`^(cli\.md$|adr/|design/|zh/)`)
+	excluded := regexp.MustCompile(`^(reference/cli\.md$|adr/|design/|zh/)`)
 	for _, file := range documents(t) {
 		page, inManual := strings.CutPrefix(file, repository+"/docs/")
 		if inManual && !excluded.MatchString(page) {

@@ -9,11 +9,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-var update = flag.Bool("update", false, "write docs/cli.md anew")
+var update = flag.Bool("update", false, "write docs/reference/cli.md anew")
 
-// TestReference: docs/cli.md is what the commands say of themselves.
+// TestReference: docs/reference/cli.md is what the commands say of themselves.
 func TestReference(t *testing.T) {
-	const file = "../../../docs/cli.md"
+	const file = "../../../docs/reference/cli.md"
 	want := string(reference(commands()))
 	if *update {
 		if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
@@ -25,6 +25,6 @@ func TestReference(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(strings.Split(want, "\n"), strings.Split(string(got), "\n")); diff != "" {
-		t.Errorf("docs/cli.md is old: run \"make golden\" (-want +got):\n%s", diff)
+		t.Errorf("docs/reference/cli.md is old: run \"make golden\" (-want +got):\n%s", diff)
 	}
 }

@@ -14,7 +14,7 @@ import (
 // TestManualListsNodeStatuses checks that each status, role and warning that "rota nodes" can print for a node has a row
 // in the manual's section on node statuses.
 func TestManualListsNodeStatuses(t *testing.T) {
-	_, section, _ := strings.Cut(readPage(t, "operations/nodes.md"), "\n## Node statuses\n")
+	_, section, _ := strings.Cut(readPage(t, "cluster/nodes.md"), "\n## Node statuses\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	listed := map[string][]string{} // by the first heading of the table
 	for table := range strings.SplitSeq(section, "\n\n") {
@@ -31,7 +31,7 @@ func TestManualListsNodeStatuses(t *testing.T) {
 		}
 		for _, text := range printed {
 			if !slices.Contains(listed[heading], text) {
-				t.Errorf(`"rota nodes" prints %q, but the table %q in docs/operations/nodes.md has no row for it`, text, heading)
+				t.Errorf(`"rota nodes" prints %q, but the table %q in docs/cluster/nodes.md has no row for it`, text, heading)
 			}
 		}
 	}

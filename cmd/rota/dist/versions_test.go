@@ -16,7 +16,7 @@ func TestUsersReadVersions(t *testing.T) {
 		}
 		return string(text)
 	}
-	rows := regexp.MustCompile("(?m)^\\| ([\\d.]+) \\| `([0-9a-f]{7})[0-9a-f]*`.*$").FindAllStringSubmatch(read(repository+"/docs/operations/upgrade.md"), -1)
+	rows := regexp.MustCompile("(?m)^\\| ([\\d.]+) \\| `([0-9a-f]{7})[0-9a-f]*`.*$").FindAllStringSubmatch(read(repository+"/docs/cluster/upgrade.md"), -1)
 	if len(rows) < 4 {
 		t.Fatalf("the table of versions has %d commits, want at least 4", len(rows))
 	}

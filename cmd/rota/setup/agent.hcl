@@ -89,7 +89,7 @@ data_dir = "/var/lib/rota"
 # trusted_proxies = ["192.0.2.10"]
 
 # Sign-in with an OpenID Connect provider. A group block takes the rights of a token: role,
-# namespaces, as and isolated. See docs/operations/sign-in.md.
+# namespaces, as and isolated. See docs/cluster/sign-in.md.
 # oidc {
 #   issuer       = "https://id.example.com"
 #   client_id    = "rota"

@@ -6,7 +6,7 @@
 #     docker compose run --rm -T join-token
 #   docker compose up --detach
 #
-# docs/operations/containers.md explains the settings, and how to use the cluster.
+# docs/cluster/container-image.md explains the settings, and how to use the cluster.
 name: rota
 
 x-container: &container

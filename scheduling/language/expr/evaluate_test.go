@@ -59,7 +59,7 @@ func TestDates(t *testing.T) {
 }
 
 func TestTheDatesOfTheManual(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/expressions.md")
+	page, err := os.ReadFile("../../../docs/reference/expressions.md")
 	rows := regexp.MustCompile("(?m)^\\| `(.*run\\.original_time.*)` \\| `(.*)` \\|$").FindAllStringSubmatch(string(page), -1)
 	if err != nil || len(rows) == 0 {
 		t.Fatalf("no examples: %v", err)

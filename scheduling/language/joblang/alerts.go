@@ -6,7 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-const alertsPage = "alerts-reference.md"
+const alertsPage = "reference/receivers.md"
 
 func receiverBlock() *Entry {
 	return block(`receiver "slack" "ops"`, `url = secret("slack-url")`, alertsPage, "Sends the alerts of all jobs in its namespace to a chat, a mailbox or another service.",
@@ -16,7 +16,7 @@ func receiverBlock() *Entry {
 
 func heartbeatBlock() *Entry {
 	kinds := slices.DeleteFunc(model.ReceiverKinds(), func(kind string) bool { return !model.ReceiverKindOf(kind).Heartbeat })
-	return block(`heartbeat "healthchecks"`, `url = secret("heartbeat-url")`, "alerts.md", "Pings a service that raises an alarm when the cluster stops.",
+	return block(`heartbeat "healthchecks"`, `url = secret("heartbeat-url")`, "runs/alerts.md", "Pings a service that raises an alarm when the cluster stops.",
 		receiverContent(kinds, true)...,
 	).kinds(kinds)
 }
@@ -25,7 +25,7 @@ func heartbeatBlock() *Entry {
 // accept it. The decoder can thus explain an attribute of another kind, instead of reporting it as unknown.
 func receiverContent(kinds []string, heartbeat bool) []*Entry {
 	entries := onPage(alertsPage, slices.Concat(commonReceiverAttributes(), receiverKindAttributes())...)
-	entries = append(entries, onPage("alerts.md", attr("every", Duration, `"5m"`, "The time between the pings of the heartbeat.").byDefault(`"1m"`))...)
+	entries = append(entries, onPage("runs/alerts.md", attr("every", Duration, `"5m"`, "The time between the pings of the heartbeat.").byDefault(`"1m"`))...)
 	for _, e := range entries {
 		e.OnlyFor = slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
 			return !slices.Contains(model.ReceiverKindOf(kind).Attributes(heartbeat), e.Name)
@@ -89,7 +89,7 @@ func receiverKindAttributes() []*Entry {
 }
 
 func subscriptionBlock() *Entry {
-	return block(`receiver "ops"`, `add = ["success"]`, "alerts.md", "Changes which events of this job a receiver gets. The receiver itself is declared beside the job.",
+	return block(`receiver "ops"`, `add = ["success"]`, "runs/alerts.md", "Changes which events of this job a receiver gets. The receiver itself is declared beside the job.",
 		attr("add", OneOrList, `["success"]`, "Additional events to send for this job.").oneOf(model.JobEvents()...).elsewhere("on"),
 		attr("mute", OneOrList, `["late"]`, `Events not to send. ["all"] mutes everything except add.`).oneOf(append(model.JobEvents(), "all")...),
 		attr("after_failures", Number, `3`, "Overrides the receiver's value."),

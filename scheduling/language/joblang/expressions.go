@@ -13,11 +13,11 @@ func References() []*Entry { return references() }
 
 func function(example, summary string) *Entry {
 	name, _, _ := strings.Cut(example, "(")
-	return &Entry{Name: name, Type: Function, Summary: summary, Example: example, Page: "expressions.md"}
+	return &Entry{Name: name, Type: Function, Summary: summary, Example: example, Page: "reference/expressions.md"}
 }
 
 func reference(name, summary string) *Entry {
-	return &Entry{Name: name, Type: Reference, Summary: summary, Page: "environment.md"}
+	return &Entry{Name: name, Type: Reference, Summary: summary, Page: "reference/environment.md"}
 }
 
 var functions = sync.OnceValue(func() []*Entry {

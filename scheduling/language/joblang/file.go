@@ -10,20 +10,20 @@ const (
 )
 
 func fileBlock() *Entry {
-	return block("", "", "jobfile.md", "A job file defines jobs, and the objects that they use.",
+	return block("", "", "reference/job-files.md", "A job file defines jobs, and the objects that they use.",
 		jobBlock(),
-		block(`pool "db"`, `limit = 3`, "jobfile.md", "Limits how many tasks use a resource at once in the whole cluster.",
+		block(`pool "db"`, `limit = 3`, "reference/job-files.md", "Limits how many tasks use a resource at once in the whole cluster.",
 			attr("limit", Number, `3`, "How many units can be in use at once.").enforce().elsewhere("slots size capacity"),
 		),
 		calendarBlock(),
-		block(`executor_app "billing"`, `token = secret("billing-token"); networks = ["10.0.0.0/24"]`, "xxl-job.md",
+		block(`executor_app "billing"`, `token = secret("billing-token"); networks = ["10.0.0.0/24"]`, "migration/xxl-job.md",
 			"Declares an application whose XXL-JOB executors may register.",
 			namespaceAttribute(),
 			attr("token", String, `secret("billing-token")`, "The secret with the access token.").required().elsewhere("access_token"),
 			attr("networks", OneOrList, `["10.0.0.0/24"]`, "The IP addresses and CIDR ranges of the executors.").required(),
 		),
 		receiverBlock(), heartbeatBlock(), variableBlock(), localsBlock(), templateBlock(), defaultsBlock(),
-		block(`namespace "data"`, `defaults { user = "etl" }`, "jobfile.md", "Holds the defaults of all jobs in a namespace.", defaultsBlock()),
+		block(`namespace "data"`, `defaults { user = "etl" }`, "reference/job-files.md", "Holds the defaults of all jobs in a namespace.", defaultsBlock()),
 	)
 }
 
@@ -32,7 +32,7 @@ func namespaceAttribute() *Entry {
 }
 
 func calendarBlock() *Entry {
-	return block(`calendar "office"`, `country = "DE"`, "schedules.md", "Defines working days and days off, for only_on in a schedule.",
+	return block(`calendar "office"`, `country = "DE"`, "jobs/calendars.md", "Defines working days and days off, for only_on in a schedule.",
 		namespaceAttribute(),
 		attr("country", String, `"DE"`, "The public holidays of this country or region are days off."),
 		attr("weekend", List, `["fri", "sat"]`, "The days off in every week.").byDefault(`["sat", "sun"]`),
@@ -43,7 +43,7 @@ func calendarBlock() *Entry {
 }
 
 func variableBlock() *Entry {
-	return block(`variable "bucket"`, `default = "reports"`, "expressions.md", "Declares a value that is given when the file is applied, and read as var.NAME.",
+	return block(`variable "bucket"`, `default = "reports"`, "reference/expressions.md", "Declares a value that is given when the file is applied, and read as var.NAME.",
 		attr("type", Any, `string`, "A type such as string, number, bool or list(string).").oneOf(),
 		attr("default", Any, `"reports"`, "The value if none is given."),
 		attr("description", String, `"where the reports go"`, "An explanation for people."),
@@ -55,16 +55,16 @@ func variableBlock() *Entry {
 }
 
 func localsBlock() *Entry {
-	return block("locals", `root = "/srv/reports"`, "expressions.md", "Gives names to expressions, which are read as local.NAME.").elsewhere("local")
+	return block("locals", `root = "/srv/reports"`, "reference/expressions.md", "Gives names to expressions, which are read as local.NAME.").elsewhere("local")
 }
 
 func templateBlock() *Entry {
-	return block(templateName+` "dbt"`, `command = "/usr/local/bin/dbt"`, "expressions.md",
+	return block(templateName+` "dbt"`, `command = "/usr/local/bin/dbt"`, "reference/expressions.md",
 		"Holds the attributes and blocks that several tasks share. A task selects it with use.", taskContent()...).unwrap(taskWrappers)
 }
 
 func dynamicBlock() *Entry {
-	return block(dynamicName+` "task"`, `for_each = ["a", "b"]; labels = [task.value]; content { command = "true" }`, "expressions.md",
+	return block(dynamicName+` "task"`, `for_each = ["a", "b"]; labels = [task.value]; content { command = "true" }`, "reference/expressions.md",
 		"Creates one block for each element of a list or a map.",
 		attr("for_each", Any, `["a", "b"]`, "The list or map.").enforce(),
 		attr("iterator", Any, `item`, "Another name for the element, for use in nested dynamic blocks.").byDefault("the type of the new blocks"),
@@ -74,7 +74,7 @@ func dynamicBlock() *Entry {
 }
 
 func defaultsBlock() *Entry {
-	return block("defaults", `timezone = "Europe/Berlin"`, "jobfile.md", "Supplies the values that the jobs of a file or a namespace leave out.",
+	return block("defaults", `timezone = "Europe/Berlin"`, "reference/job-files.md", "Supplies the values that the jobs of a file or a namespace leave out.",
 		attr("timezone", String, `"Europe/Berlin"`, "The zone of jobs that have none."),
 		attr("user", String, `"etl"`, "The user of tasks that have none."),
 		attr("overlap", String, `"queue"`, "The overlap policy of jobs that have none."),
@@ -86,7 +86,7 @@ func defaultsBlock() *Entry {
 }
 
 func historyBlock() *Entry {
-	return block("history", `runs = 20`, "jobfile.md", "Sets how much of a job's past is kept.",
+	return block("history", `runs = 20`, "reference/job-files.md", "Sets how much of a job's past is kept.",
 		attr("runs", Number, `20`, "How many ended runs stay in memory.").byDefault(number(model.DefaultHistoryRuns)).
 			elsewhere("successful_jobs_history_limit failed_jobs_history_limit keep build_discarder num_to_keep"),
 		attr("age", Duration, `"30d"`, "How long runs and outcomes can be read at most.").elsewhere("retention retention_days ttl_seconds_after_finished"),

@@ -9,12 +9,12 @@ import (
 
 func jobBlock() *Entry {
 	blocks := []*Entry{
-		block(`task "main"`, `command = "/usr/local/bin/report"`, "tasks.md", "One step of a job.", taskContent()...).
+		block(`task "main"`, `command = "/usr/local/bin/report"`, "jobs/tasks.md", "One step of a job.", taskContent()...).
 			elsewhere("step stage container").unwrap(taskWrappers),
 		scheduleBlock(), paramBlock(), triggerBlock(), historyBlock(), notifyBlock(), subscriptionBlock(), fileContentBlock(), localsBlock(), templateBlock(),
 	}
-	return block(`job "report"`, `task "main" { command = "/usr/local/bin/report" }`, "jobfile.md", "Work that runs on a schedule, on a trigger or on request.",
-		slices.Concat(jobAttributes(), blocks, placingBlocks())...,
+	return block(`job "report"`, `task "main" { command = "/usr/local/bin/report" }`, "reference/job-files.md", "Work that runs on a schedule, on a trigger or on request.",
+		slices.Concat(jobAttributes(), orderAttributes(), blocks, placingBlocks())...,
 	).elsewhere("dag workflow pipeline cronjob").unwrap("group steps stages tasks jobs spec job_template template containers options triggers unit service parallel")
 }
 
@@ -28,14 +28,7 @@ func jobAttributes() []*Entry {
 		attr("timeout", Duration, `"1h"`, "A run that takes longer is stopped, and fails.").elsewhere("timeout_minutes active_deadline_seconds dagrun_timeout max_runtime"),
 		attr("expected_duration", Duration, `"30m"`, "A run that takes longer causes an alert.").elsewhere("sla"),
 		attr("late_after", Duration, `"5m"`, "A run that has not started after this time causes an alert.").byDefault(`"1m"`),
-		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
-			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).elsewhere(overlapNames),
-		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
 		attr("shared_with", List, `["billing"]`, "The other namespaces whose jobs may follow this job or wait for it."),
-		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
-			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
-		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule."),
-		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or that of the upstream schedules"),
 		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
 		attr("shell", String, `"/bin/sh -eu"`, "The default shell of the job's scripts that have no #! line."),
@@ -49,6 +42,23 @@ func jobAttributes() []*Entry {
 	}
 }
 
+// orderAttributes returns the attributes that relate the runs of a job to each other and to those of other jobs.
+func orderAttributes() []*Entry {
+	return slices.Concat(
+		onPage("jobs/overlap.md",
+			attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
+				byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).elsewhere(overlapNames),
+			attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
+		),
+		onPage("jobs/dependencies.md",
+			attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
+				elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
+			attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule."),
+			attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or that of the upstream schedules"),
+		),
+	)
+}
+
 const overlapNames = "concurrency concurrency_policy prohibit_overlap max_active_runs singleton disable_concurrent_builds lock flock"
 
 func placementAttribute() *Entry {
@@ -56,7 +66,7 @@ func placementAttribute() *Entry {
 }
 
 func scheduleBlock() *Entry {
-	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "A job is due at the times of its schedules.",
+	return block("schedule", `cron = "0 2 * * *"`, "jobs/schedules.md", "A job is due at the times of its schedules.",
 		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").
 			elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),
@@ -86,7 +96,7 @@ func scheduleBlock() *Entry {
 }
 
 func paramBlock() *Entry {
-	return block(`param "day"`, `default = "yesterday"`, "environment.md", "A value that is given to a run, and read as params.NAME or $ROTA_PARAM_NAME.",
+	return block(`param "day"`, `default = "yesterday"`, "jobs/parameters.md", "A value that is given to a run, and read as params.NAME or $ROTA_PARAM_NAME.",
 		attr("type", String, `"number"`, "The type of the value.").byDefault(`"string"`),
 		attr("default", Any, `"yesterday"`, "The value if none is given. It is required in a job that starts by itself.").elsewhere("value default_value"),
 		attr("required", Bool, `true`, "If true, each run must be given a value.").byDefault("false"),
@@ -99,7 +109,7 @@ func paramBlock() *Entry {
 }
 
 func triggerBlock() *Entry {
-	return block(`trigger "path"`, `path = "/srv/inbox"`, "triggers.md", "Starts the job on a call, on a change of a file, at a boot, or after its previous run.",
+	return block(`trigger "path"`, `path = "/srv/inbox"`, "jobs/triggers.md", "Starts the job on a call, on a change of a file, at a boot, or after its previous run.",
 		attr("params", List, `["ref"]`, "The parameters that a call may set.").onlyFor(model.TriggerCall).names("param"),
 		attr("secret", String, `secret("github")`, "The key with which GitHub or Gitea signs its calls. A signed call needs no token.").onlyFor(model.TriggerCall),
 		attr("path", String, `"/srv/inbox"`, "A file, a directory, or a pattern for the names in one directory.").onlyFor(model.TriggerPath).elsewhere("paths file glob pattern"),
@@ -109,7 +119,7 @@ func triggerBlock() *Entry {
 }
 
 func fileContentBlock() *Entry {
-	return block(`file "load.py"`, `content = "print(1)"`, "pipelines.md", "A small text file that the node writes into the task's working directory.",
+	return block(`file "load.py"`, `content = "print(1)"`, "jobs/pipelines.md", "A small text file that the node writes into the task's working directory.",
 		attr("content", String, `"print(1)"`, `The text of the file. file("PATH") reads it from a file below the job file's directory.`).enforce().elsewhere("data source"),
 	).elsewhere("files")
 }
@@ -131,9 +141,9 @@ func placingBlocks() []*Entry {
 	}
 	const example = `attribute = "label.role"; value = "db"`
 	return []*Entry{
-		block("constraint", example, "placement.md", `Only nodes that match can run the task. For one machine, compare the attribute "name".`, rule()...).
+		block("constraint", example, "jobs/placement.md", `Only nodes that match can run the task. For one machine, compare the attribute "name".`, rule()...).
 			elsewhere("runs_on agent node_selector node nodes node_name host hosts constraints queue node_pool"),
-		block("affinity", example, "placement.md", "Nodes that match are preferred.", rule(weight())...).elsewhere("prefer"),
-		block("spread", `attribute = "zone"`, "placement.md", "The attempts of a task are distributed evenly over the values of an attribute.", attribute(), weight()),
+		block("affinity", example, "jobs/placement.md", "Nodes that match are preferred.", rule(weight())...).elsewhere("prefer"),
+		block("spread", `attribute = "zone"`, "jobs/placement.md", "The attempts of a task are distributed evenly over the values of an attribute.", attribute(), weight()),
 	}
 }

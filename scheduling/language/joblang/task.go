@@ -9,18 +9,18 @@ import (
 // taskContent returns the attributes and blocks of a task or a template.
 func taskContent() []*Entry {
 	return slices.Concat(
-		onPage("tasks.md", slices.Concat(programAttributes(), flowAttributes(), resourceAttributes())...),
+		onPage("jobs/tasks.md", slices.Concat(programAttributes(), flowAttributes(), resourceAttributes())...),
 		withDrivers(driverAttributes()),
-		onPage("lost-nodes.md",
+		onPage("cluster/lost-nodes.md",
 			attr("idempotent", Bool, `true`, "The task can safely run twice at once, so it starts on another node within seconds.").byDefault("false"),
 			attr("stop_after", Duration, `"5m"`, "How long the task continues without contact to the cluster.").
 				byDefault("30 s to 10 minutes, by the task's age and the job's usual duration").elsewhere("stop_after_client_disconnect max_client_disconnect"),
 			attr("on_node_loss", String, `"fail"`, "What happens to the task when its node is lost.").byDefault(`"restart"`),
 		),
-		onPage("pipelines.md", attr("workspace", Bool, `false`, "With false, the task does not use the workspace of its job.")),
-		onPage("jobfile.md", attr("copy_output", Bool, `false`, "Whether the output is copied to another server. It overrides the job's value.").byDefault("true")),
-		onPage("placement.md", placementAttribute()),
-		onPage("expressions.md", attr("use", String, `"dbt"`, "The task template whose attributes and blocks the task inherits.").names(templateName).elsewhere("extends")),
+		onPage("jobs/pipelines.md", attr("workspace", Bool, `false`, "With false, the task does not use the workspace of its job.")),
+		onPage("reference/job-files.md", attr("copy_output", Bool, `false`, "Whether the output is copied to another server. It overrides the job's value.").byDefault("true")),
+		onPage("jobs/placement.md", placementAttribute()),
+		onPage("reference/expressions.md", attr("use", String, `"dbt"`, "The task template whose attributes and blocks the task inherits.").names(templateName).elsewhere("extends")),
 		[]*Entry{retryBlock(), shardsBlock(), pollBlock(), exitCodesBlock(), fileContentBlock(), notifyBlock()},
 		placingBlocks(),
 	)
@@ -79,18 +79,20 @@ func resourceAttributes() []*Entry {
 
 func driverAttributes() []*Entry {
 	return slices.Concat(
-		onPage("tasks.md",
+		onPage("jobs/scripts.md",
 			attr("shell", String, `"/bin/sh -eu"`, "The program that runs the script, and its options.").
 				byDefault(`that of the script's #! line, the job's, or "bash -euo pipefail"`).elsewhere("interpreter"),
 			attr("script_references", String, `"quoted"`, `How references reach a script. rota export writes "pasted" for a stored job whose values become code.`).
 				byDefault(`"quoted"`),
 		),
-		onPage("drivers.md",
+		onPage("jobs/containers.md",
 			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required(),
 			attr("pull", String, `"always"`, "When the image is pulled.").byDefault(`if it is missing, or if "latest" has changed`).elsewhere("image_pull_policy force_pull"),
 			attr("container_user", String, `"postgres"`, "The user in the container.").byDefault("the image's"),
 			attr("network", String, `"host"`, `"none", "host", or the name of a podman network.`).elsewhere("network_mode"),
 			attr("volumes", List, `["/srv/backup:/backup"]`, "The directories and volumes to mount in the container.").elsewhere("volume mount mounts volume_mount volume_mounts"),
+		),
+		onPage("jobs/http-requests.md",
 			attr("method", String, `"POST"`, "The method, in capitals.").byDefault(`"GET"`),
 			attr("url", String, `"https://example.com/hook"`, "The URL of the request.").required().elsewhere("endpoint uri"),
 			attr("query", Map, `{ day = "2026-03-01" }`, "Parameters that are encoded and appended to the URL."),
@@ -100,13 +102,13 @@ func driverAttributes() []*Entry {
 				byDefault(`"2xx"`).elsewhere("expect_code status status_code expect_status"),
 			attr("expected_body", String, `"ok"`, "A regular expression that some part of the response must match.").elsewhere("expect_body response_check"),
 		),
-		onPage("xxl-job.md",
+		onPage("migration/xxl-job.md",
 			attr("app", String, `"billing"`, "The executor_app that has the handler.").required().names("executor_app"),
 			attr("handler", String, `"settleHandler"`, "The name of the handler.").required().elsewhere("executor_handler job_handler"),
 			attr("routing", String, `"failover"`, "How the executor is chosen.").oneOf(append(model.Routings(), model.RoutingBroadcast)...).
 				byDefault(`"round_robin"`).elsewhere("executor_route_strategy"),
 		),
-		onPage("pipelines.md",
+		onPage("jobs/pipelines.md",
 			attr("job", String, `"load"`, "The job to call, or whose run to wait for.").required().names("job").elsewhere("trigger_dag_id external_dag_id"),
 			attr("params", Any, `{ day = "2026-03-01" }`, "The parameters of the called job as a map, or the parameter of a handler as a string.").elsewhere("with conf inputs"),
 			attr("task", String, `"load"`, "The task of the other job to wait for.").byDefault("the whole run").elsewhere("external_task_id"),
@@ -134,7 +136,7 @@ func withDrivers(entries []*Entry) []*Entry {
 }
 
 func retryBlock() *Entry {
-	return block("retry", `attempts = 3`, "tasks.md", "A task that fails or times out is repeated. The number of attempts includes the first.",
+	return block("retry", `attempts = 3`, "jobs/tasks.md", "A task that fails or times out is repeated. The number of attempts includes the first.",
 		attr("attempts", Number, `3`, "The number of attempts, including the first.").required().
 			elsewhere("retries max_retries max_attempts count limit max times tries backoff_limit"),
 		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time, and is shortened by up to a quarter at random.").byDefault(`"10s"`).
@@ -145,7 +147,7 @@ func retryBlock() *Entry {
 }
 
 func shardsBlock() *Entry {
-	return block("shards", `items = ["a", "b"]`, "shards.md", "Runs the task several times in parallel: for each item, on each node, or for parts of a range.",
+	return block("shards", `items = ["a", "b"]`, "jobs/shards.md", "Runs the task several times in parallel: for each item, on each node, or for parts of a range.",
 		attr("count", Number, `8`, "The number of shards.").elsewhere("replicas completions instances"),
 		attr("per_node", Bool, `true`, "If true, there is one shard on each node.").byDefault("false").elsewhere("all_nodes broadcast"),
 		attr("absent_nodes", String, `"wait"`, "What happens to the shard of a node that is unreachable or faulty.").byDefault(`"fail", or "skip" with a range or a list`),
@@ -162,7 +164,7 @@ func shardsBlock() *Entry {
 }
 
 func pollBlock() *Entry {
-	return block("poll", `every = "1m"; timeout = "2h"`, "pipelines.md", `Repeats the task for as long as its result means "not yet".`,
+	return block("poll", `every = "1m"; timeout = "2h"`, "jobs/pipelines.md", `Repeats the task for as long as its result means "not yet".`,
 		attr("every", Duration, `"1m"`, "The time between polls, at least 10s.").required().elsewhere("interval poke_interval delay"),
 		attr("timeout", Duration, `"2h"`, "The task fails if it is not ready this long after the first poll.").required(),
 		attr("not_yet", List, `[1]`, `The exit codes or HTTP statuses that mean "not yet".`).byDefault("[1], or [404] for http"),
@@ -170,7 +172,7 @@ func pollBlock() *Entry {
 }
 
 func exitCodesBlock() *Entry {
-	return block("exit_codes", `success = [24]`, "tasks.md", "Gives exit codes or HTTP statuses a different meaning.",
+	return block("exit_codes", `success = [24]`, "jobs/tasks.md", "Gives exit codes or HTTP statuses a different meaning.",
 		attr("success", List, `[24]`, "These codes count as a success, as 0 always does.").elsewhere("ok success_exit_status success_codes"),
 		attr("skip", List, `[99]`, "The task counts as skipped.").elsewhere("skip_on_exit_code"),
 		attr("no_retry", List, `[2]`, "The task fails at once, even if it has attempts left.").elsewhere("fail fatal"),

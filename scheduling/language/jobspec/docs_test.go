@@ -12,15 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
-// readReference returns the pages that describe the job language.
-func readReference(t *testing.T) (text string) {
-	t.Helper()
-	for page := range strings.FieldsSeq("schedules triggers tasks drivers xxl-job environment expressions pipelines shards placement lost-nodes alerts alerts-reference jobfile") {
-		text += readPage(t, "../../../docs/"+page+".md")
-	}
-	return text
-}
-
 func readPage(t *testing.T, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(path)
@@ -96,7 +87,7 @@ func TestReferenceExamples(t *testing.T) {
 
 // Every function is named, and every one that is named exists.
 func TestReferenceNamesTheFunctions(t *testing.T) {
-	_, rest, _ := strings.Cut(readReference(t), "## Functions")
+	_, rest, _ := strings.Cut(readPage(t, "../../../docs/reference/expressions.md"), "## Functions")
 	table, _, found := strings.Cut(rest, "They behave as")
 	if !found {
 		t.Fatal("the reference has no table of functions")
@@ -117,7 +108,7 @@ func TestReferenceNamesTheRun(t *testing.T) {
 		if err := model.CheckReference(name); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
-		if !strings.Contains(readReference(t), "`"+name+"`") {
+		if !strings.Contains(readPage(t, "../../../docs/reference/environment.md"), "`"+name+"`") {
 			t.Errorf("no word on %s", name)
 		}
 	}

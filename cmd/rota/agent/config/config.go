@@ -44,7 +44,7 @@ var ErrBadConfig = errors.New("bad configuration")
 // Config describes a node as its operator does.
 //
 // To add a setting of the agent, validate it in Complete, and add an attribute and a flag with the same name to
-// file.go. Describe it in cmd/rota/setup/agent.hcl, which the packages install, and in docs/operations/settings.md.
+// file.go. Describe it in cmd/rota/setup/agent.hcl, which the packages install, and in docs/cluster/settings.md.
 type Config struct {
 	Name            string
 	DataDir         string

@@ -1,4 +1,4 @@
-// Package metrics serves a node's Prometheus metrics. docs/metrics.md lists them.
+// Package metrics serves a node's Prometheus metrics. docs/reference/metrics.md lists them.
 //
 // # Which node exports a metric
 //

@@ -17,7 +17,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// image describes the container image for one architecture. docs/operations/containers.md explains its
+// image describes the container image for one architecture. docs/cluster/container-image.md explains its
 // settings to users.
 type image struct {
 	// tree is the directory with the program and the licenses.

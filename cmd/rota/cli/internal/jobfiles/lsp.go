@@ -18,7 +18,7 @@ func lspCommand(a *app.App) *cobra.Command {
 		Short: "Run a language server for job files",
 		Long: `Run a language server on standard input and output. An editor starts this command to show the
 errors and warnings of "rota validate" as you type, and for completion, help and formatting. The
-server runs nothing and contacts no cluster. docs/editors.md has the settings for common editors.`,
+server runs nothing and contacts no cluster. docs/jobs/editors.md has the settings for common editors.`,
 		Example: `  rota lsp
   rota lsp --var-file test.vars`,
 		Args: cobra.NoArgs,
