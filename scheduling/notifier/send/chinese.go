@@ -57,7 +57,8 @@ var chinese = map[string]string{
 	// Work that is not done, and alerts that end without a recovery.
 	"was deleted": "已删除", "jobs were deleted": "个作业已删除", "failures": "项失败", "further params": "其他参数",
 	"1 scheduled time": "1 个计划时间", "%d scheduled times": "%d 个计划时间", "at least %d scheduled times": "至少 %d 个计划时间",
-	"%d failed": "%d 个失败", "%d cancelled": "%d 个已取消", "%d missed": "%d 个错过", "%d being made up": "%d 个正在补跑", "works again": "已恢复运行", "%s (%s)": "%s（%s）",
+	"at least 1 scheduled time": "至少 1 个计划时间",
+	"%d failed":                 "%d 个失败", "%d cancelled": "%d 个已取消", "%d missed": "%d 个错过", "%d being made up": "%d 个正在补跑", "works again": "已恢复运行", "%s (%s)": "%s（%s）",
 	"Not done": "未完成", fixLabel: "补跑命令", " (next: %s)": "（建议：%s）", " (%d no longer open)": "（其中 %d 个告警已结束）",
 	"alert is closed": "条告警已关闭", "alerts are over": "条告警已结束", "job works again": "个作业已恢复运行",
 	"works again, but has not made up %s":                               "已恢复运行，但尚未补跑 %s",

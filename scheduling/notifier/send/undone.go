@@ -12,6 +12,8 @@ import (
 // countTimes returns a text such as "3 scheduled times".
 func (l locale) countTimes(u *model.Undone) string {
 	switch {
+	case u.Partial && u.Count() == 1:
+		return l.tr("at least 1 scheduled time")
 	case u.Partial:
 		return l.sprintf("at least %d scheduled times", u.Count())
 	case u.Count() == 1:
