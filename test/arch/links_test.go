@@ -38,7 +38,7 @@ func TestLinks(t *testing.T) {
 
 // TestMentions: documents that code, scripts and settings name are there.
 func TestMentions(t *testing.T) {
-	for _, file := range filesOf(t, ".go", ".hcl", ".sh", ".yaml", ".yml", ".service", ".conf", ".txt", "Makefile") {
+	for _, file := range filesOf(t, ".go", ".ts", ".tsx", ".html", ".hcl", ".j2", ".sh", ".yaml", ".yml", ".service", ".conf", ".txt", "Makefile") {
 		for _, target := range mention.FindAllString(read(t, file), -1) {
 			if err := follow(t, root, file, target); err != nil {
 				t.Errorf("%s: %v", file, err)

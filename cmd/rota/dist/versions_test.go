@@ -33,3 +33,19 @@ func TestUsersReadVersions(t *testing.T) {
 		}
 	}
 }
+
+// TestOnlyUpgradePageNamesVersions checks that the other pages for users describe only the current product.
+func TestOnlyUpgradePageNamesVersions(t *testing.T) {
+	version := regexp.MustCompile(`(?i)(?:^|[^\w.])v?0\.[1-9]\d*\.0\b|log format \d+`)
+	upgrade := readPage(t, "cluster/upgrade.md")
+	if !version.MatchString(upgrade) {
+		t.Fatal("the upgrade page names no version")
+	}
+	for _, page := range append(userPages(t), readPage(t, "../README.md")) {
+		found := version.FindString(page)
+		if page != upgrade && found != "" {
+			title, _, _ := strings.Cut(page, "\n")
+			t.Errorf("the page %q mentions %q; move that to the upgrade page or the changelog", title, found)
+		}
+	}
+}

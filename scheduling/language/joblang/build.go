@@ -85,10 +85,16 @@ func (e *Entry) unwrap(names string) *Entry {
 	return e
 }
 
+// seePage sets the page of the manual, which is otherwise that of the enclosing block.
+func (e *Entry) seePage(page string) *Entry {
+	e.Page = page
+	return e
+}
+
 // onPage sets the page of the manual for several entries.
 func onPage(page string, entries ...*Entry) []*Entry {
 	for _, e := range entries {
-		e.Page = page
+		e.seePage(page)
 	}
 	return entries
 }

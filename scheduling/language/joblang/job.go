@@ -14,9 +14,14 @@ func jobBlock() *Entry {
 		scheduleBlock(), paramBlock(), triggerBlock(), historyBlock(), notifyBlock(), subscriptionBlock(), fileContentBlock(), localsBlock(), templateBlock(),
 	}
 	return block(`job "report"`, `task "main" { command = "/usr/local/bin/report" }`, "reference/job-files.md", "Work that runs on a schedule, on a trigger or on request.",
-		slices.Concat(jobAttributes(), orderAttributes(), blocks, placingBlocks())...,
+		slices.Concat(jobAttributes(), blocks, placingBlocks())...,
 	).elsewhere("dag workflow pipeline cronjob").unwrap("group steps stages tasks jobs spec job_template template containers options triggers unit service parallel")
 }
+
+const (
+	overlapPage = "jobs/overlap.md"
+	afterPage   = "jobs/dependencies.md"
+)
 
 func jobAttributes() []*Entry {
 	return []*Entry{
@@ -28,7 +33,16 @@ func jobAttributes() []*Entry {
 		attr("timeout", Duration, `"1h"`, "A run that takes longer is stopped, and fails.").elsewhere("timeout_minutes active_deadline_seconds dagrun_timeout max_runtime"),
 		attr("expected_duration", Duration, `"30m"`, "A run that takes longer causes an alert.").elsewhere("sla"),
 		attr("late_after", Duration, `"5m"`, "A run that has not started after this time causes an alert.").byDefault(`"1m"`),
+		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
+			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).
+			elsewhere(overlapNames).seePage(overlapPage),
+		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param").seePage(overlapPage),
 		attr("shared_with", List, `["billing"]`, "The other namespaces whose jobs may follow this job or wait for it."),
+		attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
+			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires").seePage(afterPage),
+		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule.").seePage(afterPage),
+		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).
+			byDefault("the job's timezone, or that of the upstream schedules").seePage(afterPage),
 		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
 		attr("shell", String, `"/bin/sh -eu"`, "The default shell of the job's scripts that have no #! line."),
@@ -40,23 +54,6 @@ func jobAttributes() []*Entry {
 		attr("region", String, `"eu-west"`, "The region in which the job runs if it can.").elsewhere("datacenters datacenter"),
 		attr("region_policy", String, `"require"`, "Whether the job runs in another region or waits if its own has no room.").byDefault(`"prefer"`),
 	}
-}
-
-// orderAttributes returns the attributes that relate the runs of a job to each other and to those of other jobs.
-func orderAttributes() []*Entry {
-	return slices.Concat(
-		onPage("jobs/overlap.md",
-			attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
-				byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).elsewhere(overlapNames),
-			attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param"),
-		),
-		onPage("jobs/dependencies.md",
-			attr("after", List, `["orders"]`, "The job runs when these jobs have succeeded.").names("job").
-				elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
-			attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run. Required with several jobs, or beside a schedule."),
-			attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or that of the upstream schedules"),
-		),
-	)
 }
 
 const overlapNames = "concurrency concurrency_policy prohibit_overlap max_active_runs singleton disable_concurrent_builds lock flock"
