@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -186,5 +188,18 @@ func TestASealedListIsOpenedOnceForAllShards(t *testing.T) {
 			t.Errorf("shard %d has %q with the secrets %q, %v", i, slice.Items, secrets, err)
 		}
 		sealer.lostKey = true // opening the list again would fail
+	}
+}
+
+// TestRecordedSealedValuesDecode pins the content of a sealed value as log format 11 has it.
+func TestRecordedSealedValuesDecode(t *testing.T) {
+	const recorded = "\x84\xa1i\x91\xa4item\xa1o\xa3out\xa1p\x81\xa4name\xa5value\xa1s\x91\xa6secret"
+	var got sealedValues
+	if err := model.Unmarshal([]byte(recorded), &got); err != nil {
+		t.Fatal(err)
+	}
+	want := sealedValues{Output: "out", Items: []string{"item"}, Params: map[string]string{"name": "value"}, Secrets: []string{"secret"}}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -42,7 +42,7 @@ func TestOldLogs(t *testing.T) {
 
 // lastRecordedFormat is the newest format with a log in testdata; see TestRecordLog. It is at least the
 // format before the current one, so a new format cannot start until its predecessor has a log.
-const lastRecordedFormat = max(10, model.Format-1)
+const lastRecordedFormat = max(11, model.Format-1)
 
 // readOldLog reads a recorded log: a line with the digest of the state that it comes
 // to and the size of a snapshot, the snapshot, and the entries behind their indexes and

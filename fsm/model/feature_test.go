@@ -63,6 +63,13 @@ var releasedFeatures = map[int][]string{
 		"RarerRepeats", "ClosedAlerts", "DeletedEvent", "HealUndone", "MarkUnstarted", "SuccessOrSkipped",
 		"TaskLastSuccess", "StepsElsewhere", "ErrorLines",
 	},
+	11: {
+		"SealedValues", "TextFreeDecisions", "RelatedErasures", "WholeLoads", "CalledNodes", "AuditedKinds",
+		"UsualStopAfter", "CleanupOnDelete", "FilledWorkspaces", "OutputSizes", "RestoredArchive",
+		"RestoreKeepsErasures", "DoneRule", "ResumingHeals", "FollowerTimes", "InheritedZones", "HeldCalls",
+		"SignedCalls", "ClusterReceivers", "SharedJobs", "Scripts", "PassedTimes", "NodeSelections", "SensitiveParams",
+		"Approvers", "Runners", "OtherFailures", "TaskDefaults", "AllNodesAtOnce", "ExceptedEvents", "Revisions",
+	},
 }
 
 // declaredFeatures returns the format of each constant in feature.go, by its name without the prefix "Feature".

@@ -20,7 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var recordFile = flag.Bool("record", false, "have TestRecordFile add a file of the current format to testdata")
+var recordFile = flag.Bool("record", false, "have TestRecordFile or TestRecordBackup add the current format to testdata")
 
 // recordedRows is the number of records in each recorded file.
 const recordedRows = 120
