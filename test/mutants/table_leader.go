@@ -99,7 +99,7 @@ var leaderMutants = []mutant{
 	{
 		name: "old-clock-file", breaks: "the saved cluster time counts as a new sample, however old it is.",
 		promise: "no job starts early (rule 0).",
-		edits:   []edit{{"cmd/rota/agent/clockfile/clockfile.go", `Restore(saved.Offset, saved.Doubt, saved.At)`, `Restore(saved.Offset, saved.Doubt)`}},
+		edits:   []edit{{"cmd/rota/agent/clockfile/clockfile.go", `Restore(saved.Offset, saved.Doubt, saved.At)`, `Restore(saved.Offset, saved.Doubt, 1<<62)`}},
 		test:    "^TestAnOldFileDoesNotOutweighASlowSample$", in: "./cmd/rota/agent/clockfile",
 	},
 	{
