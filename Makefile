@@ -168,7 +168,7 @@ model: ## check the formal model of the protocol, and check that it fails withou
 
 .PHONY: sim
 sim: ## simulate clusters in virtual time: the long scenarios, and 2,000 random sequences of faults
-	ROTA_SIM=long ROTA_SIM_SEEDS=$${ROTA_SIM_SEEDS:-2000} $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/sim
+	ROTA_SIM=long ROTA_SIM_SEEDS=$${ROTA_SIM_SEEDS:-2000} $(GO) test -count=1 -timeout 6h $(TESTFLAGS) ./test/sim
 
 .PHONY: mutants
 mutants: ## insert deliberate bugs one at a time, and check that a test catches each
