@@ -17,21 +17,38 @@ const (
 	longTasks = 9
 )
 
-// quorumLost counts the running tasks that survive while all links are down. It uses tasks of two ages, because rota lets
-// a task continue only for as long as it has been running. The peers share the loopback interface, and so the outage.
+// repeatedJob is the job that has succeeded once before the outage; see startScript.
+const repeatedJob = "long-again"
+
+// taskGroups lists the jobs whose tasks run during the outage, in the order of their starts. rota lets a task continue for
+// as long as it has been running, or for longer if its job usually takes longer.
+var taskGroups = []struct {
+	job, history string
+	age          time.Duration
+	earlierRuns  int
+}{
+	{"long-old", "in a job's first run", 2 * time.Minute, 0},
+	{"long-young", "in a job's first run", 10 * time.Second, 0},
+	{repeatedJob, "in a job that took 90 s before", 10 * time.Second, 1},
+}
+
+// quorumLost counts the running tasks that survive while all links are down. The peers share the loopback interface, and so
+// the outage.
 func (tr *trial) quorumLost() {
-	ages := []time.Duration{2 * time.Minute, 10 * time.Second}
-	fault := tr.began.Add(setupTime + ages[0])
+	fault := tr.began.Add(setupTime + taskGroups[0].age)
+	for _, g := range taskGroups {
+		tr.addJob(g.job, "")
+	}
+	tr.mustTrigger(repeatedJob)
 	if time.Since(tr.began) > setupTime {
 		tr.t.Fatal("starting the cluster took too long; run the test on an idle machine")
 	}
-	for _, age := range ages {
-		tr.addJob(longName(age), "")
-		cluster.Until(tr.t, fault.Add(-age))
+	for _, g := range taskGroups {
+		cluster.Until(tr.t, fault.Add(-g.age))
 		for range longTasks {
-			tr.mustTrigger(longName(age))
+			tr.mustTrigger(g.job)
 		}
-		tr.starts.await(longName(age), longTasks)
+		tr.starts.await(g.job, g.earlierRuns+longTasks)
 	}
 	cluster.Until(tr.t, fault)
 	setLoopback(tr.t, "down")
@@ -39,9 +56,9 @@ func (tr *trial) quorumLost() {
 	setLoopback(tr.t, "up")
 	cluster.Until(tr.t, time.Now().Add(time.Minute)) // a new leader may still stop or replace the tasks
 
-	for _, age := range ages {
-		starts := tr.starts.read(longName(age))
-		name := fmt.Sprintf("no quorum for %s, of %d tasks that had run for %s: ", quorumOutage, longTasks, age)
+	for _, g := range taskGroups {
+		starts := tr.starts.read(g.job)[g.earlierRuns:]
+		name := fmt.Sprintf("no quorum for %s, of %d tasks that had run for %s %s: ", quorumOutage, longTasks, g.age, g.history)
 		if tr.tuned {
 			name = "tuned: " + name
 		}
@@ -49,8 +66,6 @@ func (tr *trial) quorumLost() {
 		tr.record(name+"started again", float64(len(starts)-longTasks), whole)
 	}
 }
-
-func longName(age time.Duration) string { return fmt.Sprintf("long-%ds", age/time.Second) }
 
 // countRunning returns the number of starts whose process still runs. A process that has ended has no executable, even if
 // nothing has reaped it.

@@ -15,10 +15,12 @@ import (
 )
 
 // startScript appends the time, its PID and the identity of its run to a file. Nomad's ID is JOB/periodic-SECONDS or
-// JOB/dispatch-SUFFIX. If the job's name begins with "long-", the script then keeps running.
+// JOB/dispatch-SUFFIX. If the job's name begins with "long-", the script then keeps running. The first run of
+// repeatedJob ends after 90 s.
 const startScript = `#!/bin/bash
 id=${NOMAD_JOB_ID:-$ROTA_JOB/$ROTA_SCHEDULED_AT}
 echo "${EPOCHREALTIME/,/.} $$ $id" >> "$0.log"
+[[ $id != long-again/* ]] || (($(grep -c long-again/ "$0.log") > 1)) || exec sleep 90
 [[ $id != long-* ]] || exec sleep 600
 `
 
