@@ -70,6 +70,7 @@ data_dir = "/var/lib/rota"
 
 # The cluster's key file, which is the same on every server. With a key, all traffic is encrypted
 # and every request needs a credential. Default: the path below, if that file exists. Without a key,
+# the agent listens only on a loopback address. "none" lifts that limit, and then
 # ANYONE WHO CAN REACH THE PORTS CAN RUN PROGRAMS ON THIS MACHINE.
 # key_file = "/etc/rota/cluster.key"
 
@@ -89,7 +90,7 @@ data_dir = "/var/lib/rota"
 # trusted_proxies = ["192.0.2.10"]
 
 # Sign-in with an OpenID Connect provider. A group block takes the rights of a token: role,
-# namespaces, as and isolated. See docs/cluster/sign-in.md.
+# namespaces, as, isolated and jobs. See docs/cluster/sign-in.md.
 # oidc {
 #   issuer       = "https://id.example.com"
 #   client_id    = "rota"
@@ -99,8 +100,8 @@ data_dir = "/var/lib/rota"
 
 # --- Jobs on this node
 
-# The user for tasks that do not specify one. An agent that runs as root needs this setting.
-# "root" is allowed, but lets those tasks read the cluster's key.
+# The user for tasks that do not specify one. An agent that runs as root needs this setting if it
+# has a key or is a worker. "root" is allowed, but lets those tasks read the cluster's key.
 job_user = "rota"
 
 # The total weight of the work that can run on this node at once. A task has a weight of 1 by

@@ -266,10 +266,10 @@ func auditCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "audit",
 		Short: "Show the audit log of changes, newest first",
-		Long: `List the changes that users and their programs have made, newest first. The cluster keeps the
-last 10,000 of each kind: changes to the cluster, changes to jobs, requests for runs, and
-enrollments of workers. The scheduler's own actions are not listed. With --namespace, the list has
-only the changes that have affected that namespace.
+		Long: `List the changes that users and their programs have made, newest first. Memory holds the
+last 10,000 of each kind, and the archive older ones. The kinds are changes to the cluster, changes
+to jobs, requests for runs, and enrollments of workers. The scheduler's own actions are not listed.
+With --namespace, the list has only the changes that have affected that namespace.
 
 A name that is marked as claimed was supplied by the caller and not verified, because the caller
 used the key file or no credential.`,

@@ -31,9 +31,9 @@ not sent. Scheduled times since the backup are skipped with the reason "restored
 they may have run. With --catch-up, each job's misfire policy decides instead. Times that
 backfill or heal had queued are cancelled. "rota heal --undone --since TIME" lists them.
 
-The restore is refused if the cluster has jobs. --force replaces those jobs and all their
-history. Drain the cluster's nodes first, so that nothing is running on them. Both the
-refusal and the result name the jobs that are paused or deleted now and would run again.`
+The restore is refused if the cluster has jobs. --force replaces those jobs, and moves their
+runs to the archive. Drain the cluster's nodes first, so that nothing is running on them. Both
+the refusal and the result name the jobs that are paused or deleted now and would run again.`
 
 func backupRestoreCommand(a *app.App) *cobra.Command {
 	var opt model.RestoreOptions
@@ -83,7 +83,7 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 	flags := cmd.Flags()
 	flags.BoolVar(&opt.NoHistory, "no-history", false, "omit runs and their idempotency keys, notifications, and the outcomes of past scheduled times")
 	flags.BoolVar(&opt.CatchUp, "catch-up", false, "apply each job's misfire policy to the scheduled times since the backup")
-	flags.BoolVar(&opt.Force, "force", false, "replace the cluster's existing jobs and all their history")
+	flags.BoolVar(&opt.Force, "force", false, "replace the cluster's existing jobs, and move their runs to the archive")
 	flags.BoolVar(&opt.Partial, "partial", false, "restore a scheduled backup although some of its archive files are missing or damaged")
 	flags.BoolVar(&opt.ArchiveOnly, "archive-only", false, "add only the archived runs that the cluster lacks")
 	for _, name := range []string{"force", "no-history", "catch-up"} {
