@@ -196,16 +196,22 @@ func (a *audit) deadlocks() {
 // lines: of two runs of a job that runs one at a time, one waits for the other, by itself or
 // by others, as long as neither has begun.
 func (a *audit) lines() {
+	aheadOf := map[string]map[string]bool{}
+	waitsFor := func(id, other string) bool {
+		if aheadOf[id] == nil {
+			aheadOf[id] = a.v.waitedFor([]string{id})
+		}
+		return aheadOf[id][other]
+	}
 	for _, r := range a.runs {
 		if r.State.Ended() || r.Delayed() || r.Opened || r.Overlap == model.OverlapAllow || len(r.WaitsFor) > 0 {
 			continue
 		}
-		ahead := a.v.waitedFor([]string{r.ID})
 		for other := range a.v.ActiveRuns(r.JobKey()) {
-			if other.ID == r.ID || other.Overlap == model.OverlapAllow || len(other.WaitsFor) > 0 || ahead[other.ID] || a.independent(r, other) {
+			if other.ID == r.ID || other.Overlap == model.OverlapAllow || len(other.WaitsFor) > 0 || waitsFor(r.ID, other.ID) || a.independent(r, other) {
 				continue
 			}
-			a.require(a.v.waitedFor([]string{other.ID})[r.ID], "runs %s and %s (%s) of %s do not wait for each other", r.ID, other.ID, other.State, r.Job)
+			a.require(waitsFor(other.ID, r.ID), "runs %s and %s (%s) of %s do not wait for each other", r.ID, other.ID, other.State, r.Job)
 		}
 	}
 }
