@@ -56,8 +56,10 @@ func checkPodman(t *testing.T, s *site, g *guest.Guest, user string) {
 	waitFor(t, g, "test ! -e /proc/"+pid+"; cd /; left=$("+podman+`ps --all --quiet); test -z "$left"`)
 }
 
+// umaskJob sets a shell, as the manual advises for a worker's image without bash.
 const umaskJob = `
 job "umask" {
+  shell = "/bin/sh -eu"
   task "default" {
     driver  = "shell"
     command = "echo default is $(umask)"
