@@ -349,7 +349,7 @@ func TestOlderFormatsPostponeNothing(t *testing.T) {
 func TestRandomLogsWithBacklog(t *testing.T) {
 	seeds, steps := 2, 1000
 	if testing.Short() || slow {
-		seeds = 1
+		seeds, steps = 1, 400
 	}
 	for seed := range seeds {
 		a, replica := newAuthor(newLab(t), uint64(seed)), newAuthor(newLab(t), 0).lab

@@ -45,16 +45,23 @@ var (
 	largeOnly = struct{ concurrent, sequential, virtual []string }{
 		concurrent: []string{
 			"TestFilesTooLargeForOneApply", "TestLargeResponseTakesConstantMemory", "TestChattyNeighbours", "TestStartStorm",
-			"TestReceiverIsLeftAloneAsItAsks",
+			"TestReceiverIsLeftAloneAsItAsks", "TestTheAgeLimitRemovesOneFileAtATime",
 		},
 		sequential: []string{
 			"TestRoomOfHistory", "TestFullQueuesSilenceNoOtherReceiver", "TestAuditClassesHaveTheirOwnLimits", "TestTheWorkOfCallsIsLinear",
-			"TestDynamicJobs", "TestLongCrontabs", "TestServerAcceptsAJobWithTheMostTasks",
+			"TestDynamicJobs", "TestLongCrontabs", "TestServerAcceptsAJobWithTheMostTasks", "TestApplyIsBounded", "TestVerdict",
+			"TestALargeExportCanBeApplied",
 		},
 		virtual: []string{
 			"TestTheArchiveSurvivesTheFaultsOfOneServer", "TestJoinStorm", "TestALeaseCountsFromTheSending", "TestReportsAgreeOnUndoneWork",
 			"TestAnUpdateKeepsTheWaitOfAPinnedTask", "TestHeartbeatStopsWhileAlertsReachNobody", "TestACrashLoopIsReported", "TestNoFalseAlarms",
 			"TestAwayWhileOthersWereReplaced", "TestAFaultyNodeThatIsLostIsDown", "TestANodeBreaksLateInALargeRun", "TestRewritesDoNotChangeWhatAJobDoes",
+			"TestAdviceDoesAllWorkOnce", "TestARunThatIsCalledForANodeFollowsAbsentNodes", "TestDaylightSaving", "TestWallClockSteps",
+			"TestYoungTasksOfLongJobsSurviveAnOutage", "TestAStartedAttemptIsNotMovedAfterTimeWentBack", "TestASilentLeaderDelaysOnlyClaimedRuns",
+			"TestAlertsOfLostNodesAndClocks", "TestAlertsOfANodeThatIsCutOff", "TestAGapThatNoServerCanFillDegradesHealth",
+			"TestTheForecastOfOverlapFollowsOverlapBy", "TestNewLeaderContinuesTheBacklog", "TestTheWaitFollowsTheAge",
+			"TestARepeatRunsWhenItWasPredictedAlthoughTheLeaderStops", "TestOddReplicaStops", "TestALostRegionLeavesAStableLeader",
+			"TestKillingTheLeaderBarelyDelaysOtherNodes", "TestAlertOfNoLeader", "TestWhyNamesWhatEachFailedWaitNeeds",
 		},
 	}
 	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.

@@ -86,7 +86,11 @@ func (s *scenario) checkRemainder() {
 
 // TestAPlanWakesInTime checks that a Planner has nothing new to decide before the time at which its plan asks for another.
 func TestAPlanWakesInTime(t *testing.T) {
-	for seed := range uint64(10) {
+	seeds := uint64(10)
+	if testing.Short() {
+		seeds = 2
+	}
+	for seed := range seeds {
 		s := newScenario(t, seed)
 		for step := range 200 {
 			s.change()
