@@ -92,7 +92,7 @@ func choose(names []string) ([]mutant, error) {
 const (
 	caught  = "caught"
 	missed  = "SURVIVED"
-	useless = "NO TEST" // its texts are not found, or it does not build
+	useless = "NO TEST" // its texts are not found, it does not build, or its test is skipped
 )
 
 // try applies the mutant to the copy of the repository, runs its tests, and restores the copy.
@@ -113,10 +113,12 @@ func (m mutant) try(root string, schedules int) (result, detail string) {
 			return useless, "\n" + indent(err.Error())
 		}
 	}
-	test := slices.Concat([]string{"test", "-count=1", "-failfast", "-vet=off"}, strings.Fields(m.flags), []string{"-run", m.test}, strings.Fields(m.in))
+	test := slices.Concat([]string{"test", "-count=1", "-failfast", "-vet=off", "-v"}, strings.Fields(m.flags), []string{"-run", m.test}, strings.Fields(m.in))
 	out, err := command(root, nil, "go", test...)
 	var exit *exec.ExitError
 	switch {
+	case err == nil && strings.Contains(out, "--- SKIP"):
+		return useless, "\n" + indent(out)
 	case err == nil:
 		return missed, fmt.Sprintf("\n    by go %s\n    promise: %s", strings.Join(test, " "), m.promise)
 	case !errors.As(err, &exit) || !strings.Contains(out, "FAIL") || notBuilt.MatchString(out):
@@ -156,9 +158,13 @@ func indent(text string) string {
 	return "    " + strings.ReplaceAll(strings.TrimSpace(text[:min(len(text), most)]), "\n", "\n    ")
 }
 
-// copyTree copies what git knows, or would take up, of the folder that this is run
-// in.
+// copyTree copies the files of the working directory that git does not ignore. The copy shares the history, from which some
+// tests build released programs.
 func copyTree(to string) error {
+	output, err := command(".", nil, "git", "clone", "--shared", "--no-checkout", ".", to)
+	if err != nil {
+		return fmt.Errorf("git clone: %w\n%s", err, output)
+	}
 	out, err := exec.Command("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
 	if err != nil {
 		return fmt.Errorf("git ls-files: %w", err)
