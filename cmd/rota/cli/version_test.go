@@ -29,7 +29,7 @@ func TestUntaggedCommitIsAPreRelease(t *testing.T) {
 func TestDocumentsDescribeTheSourceVersion(t *testing.T) {
 	version := regexp.QuoteMeta(strings.TrimPrefix(sourceVersion, "v"))
 	for file, pattern := range map[string]string{
-		"CHANGELOG.md":               `^# Changes\n(?:[^#\n].*\n|\n)*## \[` + version + `\]`,
+		"CHANGELOG.md":            `^# Changes\n(?:[^#\n].*\n|\n)*## \[` + version + `\]`,
 		"docs/cluster/upgrade.md": fmt.Sprintf(`\n\| %s \|[^|]*\| %d \|`, version, model.Format),
 	} {
 		text, err := os.ReadFile("../../../" + file)
