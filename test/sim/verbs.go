@@ -3,7 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -54,7 +54,7 @@ var verbs = map[string]func(p *player, args []string) error{
 	}),
 	"move": onHost(func(p *player, n *Node, args []string) error {
 		p.end(n)
-		n.Move("10.0.1." + strings.TrimPrefix(n.Name, "n"))
+		n.Move(fmt.Sprint("10.0.1.", slices.Index(p.c.hosts(), n)+1))
 		return nil
 	}),
 	"swap": onLink(func(p *player, a, b *Node, _ []string) error {
