@@ -47,8 +47,8 @@ func TestAdviceDoesAllWorkOnce(t *testing.T) {
 var adviceCommand = regexp.MustCompile(`rota ((?:heal|retry|backfill|run)\b(?: \w[\w/-]*)?(?: --(?:from|to|since|time|reason|param|task|from-task|node) [\w:+=/-]+| --[a-z-]+)*)`)
 
 // notAdvice matches a line that was cut off, which its message repeats in full, and the choices for an unsafe time, which rota
-// leaves to a person.
-var notAdvice = regexp.MustCompile(`(?m)^.*…$|Decide what may run again.*`)
+// leaves to a person. It also matches the recorded cause of a failure that another run has repaired.
+var notAdvice = regexp.MustCompile(`(?m)^.*…$|Decide what may run again.*|^Cause: .*\nIt has been repeated .* already succeeded\.$`)
 
 func commandsIn(text string) (commands []string) {
 	for _, match := range adviceCommand.FindAllStringSubmatch(notAdvice.ReplaceAllString(text, ""), -1) {
@@ -88,7 +88,9 @@ func (w *week) followAdvice() (unsafe map[string]bool) {
 		if round > adviceRounds {
 			// audit cannot succeed for a day of billing that awaits a person's decision. The judge checks its other days.
 			if hasUnsafeTime(unsafe, "billing") {
-				started = slices.DeleteFunc(started, func(command string) bool { return slices.Contains(forWaiter, command) })
+				started = slices.DeleteFunc(started, func(command string) bool {
+					return slices.Contains(forWaiter, command) || strings.HasPrefix(command, "heal audit ")
+				})
 			}
 			if len(started) > 0 {
 				w.t.Errorf("after %d rounds, rota still recommends %q", adviceRounds, started)
