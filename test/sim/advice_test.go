@@ -47,8 +47,9 @@ func TestAdviceDoesAllWorkOnce(t *testing.T) {
 var adviceCommand = regexp.MustCompile(`rota ((?:heal|retry|backfill|run)\b(?: \w[\w/-]*)?(?: --(?:from|to|since|time|reason|param|task|from-task|node) [\w:+=/-]+| --[a-z-]+)*)`)
 
 // notAdvice matches a line that was cut off, which its message repeats in full, and the choices for an unsafe time, which rota
-// leaves to a person. It also matches the recorded cause of a failure that another run has repaired.
-var notAdvice = regexp.MustCompile(`(?m)^.*…$|Decide what may run again.*|^Cause: .*\nIt has been repeated .* already succeeded\.$`)
+// leaves to a person. It also matches the recorded cause of a failure that another run has repaired, and a command of which
+// rota says that it would be refused.
+var notAdvice = regexp.MustCompile(`(?m)^.*…$|Decide what may run again.*|The command "[^"]*" would be refused.*|^Cause: .*\nIt has been repeated .* already succeeded\.$`)
 
 func commandsIn(text string) (commands []string) {
 	for _, match := range adviceCommand.FindAllStringSubmatch(notAdvice.ReplaceAllString(text, ""), -1) {
