@@ -81,13 +81,16 @@ func TestAProgramThatOneNodeLacks(t *testing.T) {
 		t.Fatal(err)
 	}
 	apply(t, c, fmt.Sprintf(`job "report" {
-  placement = "least_loaded"
   affinity {
     attribute = "name"
     value     = %q
     weight    = 100
   }
   task "t" { command = "%s/${node.name}" }
+}
+job "measured" {
+  placement = "least_loaded" # not in report, where the host's load could outweigh the affinity
+  task "t" { command = "/bin/true" }
 }
 job "nowhere" {
   task "t" { command = "/no/such/program" }
@@ -98,7 +101,8 @@ job "nowhere" {
 	}
 	awaitOutput(t, c, "quarantined on 1 node", "status", "-o", "wide", run.ID)
 	awaitOutput(t, c, "no such file or directory", "nodes", lacking)
-	if job, err := c.Client(0).Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "report"}, 0); err != nil || len(job.Stats.Use) != 1 || job.Stats.Use[0].Memory < 1<<20 {
+	waitRun(t, c.Client(0), runJob(t, c.Client(0), "measured"))
+	if job, err := c.Client(0).Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "measured"}, 0); err != nil || len(job.Stats.Use) != 1 || job.Stats.Use[0].Memory < 1<<20 {
 		t.Errorf("its use was not measured: %+v, %v", job.Stats, err)
 	}
 	if run := waitRun(t, c.Client(0), runJob(t, c.Client(0), "nowhere")); !run.Failure.Is(model.CauseStartFailed) {
