@@ -25,7 +25,7 @@ var (
 	// computing are the packages of longComputations and manyAlerts.
 	computing = []string{
 		"./cmd/rota/cli", "./scheduling/timetable/cron", "./scheduling/leader", "./transport/httpapi", "./membership/raftnode", "./membership", "./scheduling/executor",
-		"./scheduling/notifier",
+		"./scheduling/notifier", "./scheduling/archive",
 	}
 	// stateMachine is the sequential package whose full size takes minutes.
 	stateMachine = []string{"./fsm"}
@@ -73,7 +73,7 @@ var (
 	longComputations = []string{
 		"TestFilesTooLargeForOneApply", "TestPutJobsRefuses", "TestBitFlips", "TestTableIsBoundedAndForgets",
 		"TestMovesAgreeWithAWalkOverTheDays", "TestCalendarEditsAtRandom", "TestTwoYearsOfDaylightSaving", "TestASliceDecidesLikeTheFullStore",
-		"TestLargeResponseTakesConstantMemory",
+		"TestLargeResponseTakesConstantMemory", "TestADamagedFileIsSetAsideAndFetchedAgain",
 	}
 	// podmanTests start real containers. The quick suite leaves them to the race suite.
 	podmanTests = []string{

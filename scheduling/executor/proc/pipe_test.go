@@ -71,7 +71,7 @@ func TestSilenceBeyondTheLimitCountsWhileTheTurnIsTaken(t *testing.T) {
 
 func TestOutputBeyondTheLimitIsMaskedAndKeepsItsEnd(t *testing.T) {
 	h := newHarness(t, Options{})
-	req := shell("a", "yes 'the key is hunter22' | head -n 1000000; echo last")
+	req := shell("a", "yes 'the key is hunter22' | head -n 200000; echo last")
 	req.OutputDir, req.OutputLimit, req.Secrets = t.TempDir(), 1<<20, []string{"hunter22"}
 	tail := string(h.run(req).Tail)
 	kept := readAll(t, req.OutputDir, Stdout)

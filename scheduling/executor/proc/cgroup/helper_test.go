@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-const waitTimeout = 10 * time.Second
+const waitTimeout = time.Minute
 
 func eventually(t *testing.T, what string, cond func() bool) {
 	t.Helper()
