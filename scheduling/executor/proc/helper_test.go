@@ -18,9 +18,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
-// waitTimeout is how long a test waits for what must happen. It only ends a test that hangs, so it allows for the race
-// detector on a busy machine. A program that a test expects to be killed must sleep for longer.
-const waitTimeout = time.Minute
+// waitTimeout is how long a test waits for what must happen.
+const waitTimeout = 10 * time.Second
 
 type harness struct {
 	*Manager

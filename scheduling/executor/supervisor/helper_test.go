@@ -20,7 +20,7 @@ import (
 )
 
 // waitTimeout is how long a test waits for what must happen.
-const waitTimeout = time.Minute
+const waitTimeout = 15 * time.Second
 
 // TestMain lets the test binary play a supervisor, and the agent that it starts.
 func TestMain(m *testing.M) {

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-const waitTimeout = time.Minute
+const waitTimeout = 10 * time.Second
 
 func eventually(t *testing.T, what string, cond func() bool) {
 	t.Helper()
