@@ -13,7 +13,7 @@ const (
 	// BaseFormat is the format that a new cluster writes until its leader knows the versions of all members.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 11
+	Format = 12
 	// MinFormat is the oldest format in which this program works together with others. It still applies a log of any
 	// older format, but raises the format before it writes anything else.
 	MinFormat = 10
@@ -26,7 +26,7 @@ const (
 func (s *Settings) BelowFloor() bool { return s.Format < MinFormat }
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399, 499}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399, 499, 599}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.

@@ -72,7 +72,7 @@ func versionLine(v api.Version) string {
 }
 
 // sourceVersion is the version that these sources have, or will have when they are tagged.
-const sourceVersion = "v0.6.0"
+const sourceVersion = "v0.7.0"
 
 // pseudoVersion matches the version that the go command gives to a commit without a tag. The submatch is the commit's
 // time and hash.
