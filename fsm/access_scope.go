@@ -186,12 +186,12 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 }
 
 // visibleRows wraps the consumer of a scan so that it gets only the rows that the view shows.
-func visibleRows[T any](v *View, yield func(*T) bool) func(any) bool {
+func (v *View) visibleRows(yield func(any) bool) func(any) bool {
+	if v.whole == nil {
+		return yield
+	}
 	return func(row any) bool {
-		if v.whole == nil {
-			return yield(row.(*T))
-		}
-		shown, ok := v.Visible(row).(*T)
-		return !ok || yield(shown)
+		shown := v.Visible(row)
+		return shown == nil || yield(shown)
 	}
 }

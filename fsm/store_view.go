@@ -55,18 +55,22 @@ func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {
 	return v.watch.Wait(ctx, others...)
 }
 
+// The generic functions below are compiled again in each package that inlines a query, so they only convert types. The
+// work is in methods without type parameters.
+
 // get returns the object of that key, or nil.
 func get[T any](v *View, table table, key []byte) *T {
-	var obj any
-	if v.draft != nil {
-		obj = v.draft.Get(storage.Table(table), key)
-	} else {
-		l := layoutOf[table]
-		v.watch.Add(l.Indexes[0].Number, key) // no primary key is the beginning of another
-		obj = l.Stored(v.rows, key)
-	}
-	row, _ := v.Visible(obj).(*T)
+	row, _ := v.row(table, key).(*T)
 	return row
+}
+
+func (v *View) row(table table, key []byte) any {
+	if v.draft != nil {
+		return v.Visible(v.draft.Get(storage.Table(table), key))
+	}
+	l := layoutOf[table]
+	v.watch.Add(l.Indexes[0].Number, key) // no primary key is the beginning of another
+	return v.Visible(l.Stored(v.rows, key))
 }
 
 // scan yields the objects whose key in the index begins with prefix, in order.
@@ -83,15 +87,18 @@ func from[T any](v *View, table table, index string, start []byte) iter.Seq[*T] 
 // scanFrom is scan, beginning at key start.
 func scanFrom[T any](v *View, table table, index string, prefix, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
-		l := layoutOf[table]
-		x := l.Index(index)
-		v.watch.Add(x.Number, prefix)
-		visit := visibleRows(v, yield)
-		if v.draft != nil {
-			v.draft.Ascend(l.Table, x, prefix, start, visit)
-		} else {
-			l.Ascend(v.rows, x, prefix, start, visit)
-		}
+		v.ascend(table, index, prefix, start, func(row any) bool { return yield(row.(*T)) })
+	}
+}
+
+func (v *View) ascend(table table, index string, prefix, start []byte, yield func(any) bool) {
+	l := layoutOf[table]
+	x := l.Index(index)
+	v.watch.Add(x.Number, prefix)
+	if v.draft != nil {
+		v.draft.Ascend(l.Table, x, prefix, start, v.visibleRows(yield))
+	} else {
+		l.Ascend(v.rows, x, prefix, start, v.visibleRows(yield))
 	}
 }
 
@@ -110,7 +117,7 @@ func (v *View) counted(table table, index string, key []byte) int {
 func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
-		l.Descend(v.rows, l.Index(index), start, visibleRows(v, yield))
+		l.Descend(v.rows, l.Index(index), start, v.visibleRows(func(row any) bool { return yield(row.(*T)) }))
 	}
 }
 

@@ -26,11 +26,11 @@ func (db *DB) Compact() {
 	var entries []entry
 	for i, old := range db.draft.trees {
 		entries = entries[:0]
-		old.Scan(func(key string, row any) bool {
+		old.Ascend("", func(key string, row any) bool {
 			entries = append(entries, entry{key, row})
 			return true
 		})
-		db.draft.trees[i] = newTree()
+		db.draft.trees[i] = NewTree(degree)
 		for e := range Interleaved(entries) {
 			db.draft.trees[i].Set(e.key, e.row)
 		}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"unsafe"
-
-	"github.com/tidwall/btree"
 )
 
 // degree is half the entries of a node. A write copies the nodes on the way to its entry, so they are small.
@@ -15,11 +13,6 @@ const degree = 10
 
 // Index is the number of an index, from 0.
 type Index int
-
-// tree is one index.
-type tree = btree.Map[string, any]
-
-func newTree() *tree { return btree.NewMap[string, any](degree) }
 
 // Frozen returns a key, which never changes, as a string. A copy would double the allocations of a write.
 func Frozen(key []byte) string {
@@ -38,7 +31,7 @@ type DB struct {
 
 // Snapshot is the indexes at one moment. Any goroutine may read it.
 type Snapshot struct {
-	trees []*tree
+	trees []Tree
 	// commit counts the commits that have led to it.
 	commit  uint64
 	history *history
@@ -48,8 +41,8 @@ type Snapshot struct {
 func New(indexes int) *DB {
 	db := &DB{changed: make([][]string, indexes), stale: make([]bool, indexes), published: &Snapshot{history: newHistory()}}
 	for range indexes {
-		db.draft.trees = append(db.draft.trees, newTree())
-		db.published.trees = append(db.published.trees, newTree())
+		db.draft.trees = append(db.draft.trees, NewTree(degree))
+		db.published.trees = append(db.published.trees, NewTree(degree))
 	}
 	return db
 }
@@ -121,18 +114,14 @@ func (db *DB) Abandon() { db.published.history.abandon() }
 func (s *Snapshot) Fork() *DB {
 	db := New(len(s.trees))
 	for i, shared := range s.trees {
-		own := *shared // Copy writes to its receiver
-		db.draft.trees[i], db.stale[i] = own.Copy(), true
+		db.draft.trees[i], db.stale[i] = shared.fork(), true
 	}
 	db.draft.commit++
 	return db
 }
 
 // Get returns the row of a key, or nil.
-func (s *Snapshot) Get(i Index, key []byte) any {
-	row, _ := s.trees[i].Get(Frozen(key))
-	return row
-}
+func (s *Snapshot) Get(i Index, key []byte) any { return s.trees[i].Get(Frozen(key)) }
 
 // Ascend yields rows in the order of their keys, from start on, as long as their keys begin with prefix.
 func (s *Snapshot) Ascend(i Index, prefix, start []byte) iter.Seq2[string, any] {
@@ -155,7 +144,4 @@ func (s *Snapshot) Descend(i Index, start []byte) iter.Seq2[string, any] {
 }
 
 // First returns the row with the lowest key, or nil.
-func (s *Snapshot) First(i Index) any {
-	_, row, _ := s.trees[i].Min()
-	return row
-}
+func (s *Snapshot) First(i Index) any { return s.trees[i].First() }

@@ -19,9 +19,10 @@ type PackedSpec struct {
 	open    atomic.Pointer[decodedSpec]
 }
 
-// decodedSpec is the cached form of a PackedSpec.
+// decodedSpec is the cached form of a PackedSpec. It must not embed the spec: every package that can see
+// atomic.Pointer[decodedSpec] would compile a wrapper for each promoted method.
 type decodedSpec struct {
-	JobSpec
+	spec JobSpec
 	// taskByName is nil unless there are more than maxUnindexedTasks tasks.
 	taskByName map[string]*Task
 }
@@ -47,13 +48,13 @@ func (p *PackedSpec) encoded() []byte {
 }
 
 // spec returns the content, which is shared and must not be changed.
-func (p *PackedSpec) spec() *JobSpec { return &p.decoded().JobSpec }
+func (p *PackedSpec) spec() *JobSpec { return &p.decoded().spec }
 
 // task returns the task of that name, or nil.
 func (p *PackedSpec) task(name string) *Task {
 	s := p.decoded()
 	if s.taskByName == nil {
-		return s.Task(name)
+		return s.spec.Task(name)
 	}
 	return s.taskByName[name]
 }
@@ -63,13 +64,13 @@ func (p *PackedSpec) decoded() *decodedSpec {
 		return s
 	}
 	s := new(decodedSpec)
-	if err := Unmarshal(p.encoded(), &s.JobSpec); err != nil {
+	if err := Unmarshal(p.encoded(), &s.spec); err != nil {
 		panic("fsm: a spec that this process encoded: " + err.Error())
 	}
-	if len(s.Tasks) > maxUnindexedTasks {
-		s.taskByName = make(map[string]*Task, len(s.Tasks))
-		for i := range s.Tasks {
-			s.taskByName[s.Tasks[i].Name] = &s.Tasks[i]
+	if len(s.spec.Tasks) > maxUnindexedTasks {
+		s.taskByName = make(map[string]*Task, len(s.spec.Tasks))
+		for i := range s.spec.Tasks {
+			s.taskByName[s.spec.Tasks[i].Name] = &s.spec.Tasks[i]
 		}
 	}
 	if p.open.CompareAndSwap(nil, s) {

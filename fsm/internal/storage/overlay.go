@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tidwall/btree"
-
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
@@ -20,7 +18,7 @@ type scannedIndex struct {
 
 // order holds the written rows of an index, or of one family in it, sorted by key.
 type order struct {
-	rows *btree.Map[string, any]
+	rows memstore.Tree
 	// scans counts the scans in progress over rows. A write then goes into a lazy copy, so that they do not see it.
 	scans int
 	// unwritten holds, for each prefix that was scanned, a key before which every stored row has been overwritten. Later
@@ -92,7 +90,7 @@ func (t *draftTable) orderOf(index *Index, family []byte) *order {
 	if o := families[string(family)]; o != nil {
 		return o
 	}
-	o := &order{rows: btree.NewMap[string, any](orderDegree)}
+	o := &order{rows: memstore.NewTree(orderDegree)}
 	for r := range t.writtenOf(family) {
 		if r.obj == nil {
 			continue
@@ -172,7 +170,7 @@ func (d *Draft) unwritten(t *draftTable, o *order, index *Index, prefix, start [
 
 // cursor walks the rows of an order that begin with a prefix.
 type cursor struct {
-	rows   *btree.Map[string, any]
+	rows   memstore.Tree
 	prefix string
 	// next is the key of the row to yield next. more is false at the end.
 	next string
@@ -190,7 +188,7 @@ func (o *order) beginScan(prefix, start []byte) cursor {
 	return c
 }
 
-func (o *order) endScan(rows *btree.Map[string, any]) {
+func (o *order) endScan(rows memstore.Tree) {
 	if rows == o.rows {
 		o.scans--
 	}
