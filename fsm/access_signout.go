@@ -122,6 +122,6 @@ func makeSignOutRoom(c *change, now model.Time) bool {
 // backup are older, or are about the sessions of another cluster, which are not valid here.
 func (s *restoration) restoreSignOuts() {
 	for row := range scan[signOut](s.own, tableSignOuts, indexID, nil) {
-		s.put(tableSignOuts, new(*row))
+		s.change.put(tableSignOuts, new(*row))
 	}
 }

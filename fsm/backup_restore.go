@@ -133,7 +133,7 @@ func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	s.result.BackupHeader = b.Header
 	next := max(index, b.Header.Index) + restoreGap
 	s.change = s.next.change(next)
-	s.actor, s.atomic = actor, true
+	s.change.actor, s.change.atomic = actor, true
 	s.finish()
 	s.records = s.next.commit(next)
 	s.next.ring.restartAfter(next)

@@ -13,7 +13,7 @@ import (
 // keepPauses adds the bulk pauses of this cluster to those of the backup, and pauses the restored jobs that they include.
 // If both have a pause with the same scope, it gets the stricter terms of the two.
 func (s *restoration) keepPauses() {
-	settings := *s.Settings()
+	settings := *s.change.Settings()
 	settings.Pauses = slices.Clone(settings.Pauses)
 	var kept []model.Pause
 	for _, p := range s.own.Settings().Pauses {
@@ -32,10 +32,10 @@ func (s *restoration) keepPauses() {
 	if len(kept) == 0 {
 		return
 	}
-	s.putSettings(&settings)
+	s.change.putSettings(&settings)
 	s.result.KeptPauses = kept
-	for _, job := range slices.Collect(s.Jobs(model.JobKey{})) {
-		version := s.Version(job.Key(), job.Version)
+	for _, job := range slices.Collect(s.change.Jobs(model.JobKey{})) {
+		version := s.change.Version(job.Key(), job.Version)
 		if i := slices.IndexFunc(kept, func(p model.Pause) bool { return p.Has(version) }); i >= 0 {
 			s.keepPaused(job, &kept[i])
 		}
@@ -67,14 +67,14 @@ func (s *restoration) keepPaused(job *model.Job, bulk *model.Pause) {
 	}
 	if own := s.own.Job(job.Key()); own != nil && own.Paused && own.PauseID == 0 {
 		byName := s.own.CurrentPause(own)
-		keepPausedByName(s.change, *s.Job(job.Key()), &byName, byName.At)
+		keepPausedByName(s.change, *s.change.Job(job.Key()), &byName, byName.At)
 	}
 }
 
 // noteResumed records the jobs that can run after the restore, although this cluster had stopped them. That includes jobs
 // which this cluster had deleted or put in shadow mode, and which only a kept bulk pause holds back.
 func (s *restoration) noteResumed() {
-	for job := range s.Jobs(model.JobKey{}) {
+	for job := range s.change.Jobs(model.JobKey{}) {
 		own := s.own.Job(job.Key())
 		wasDeleted := own != nil && own.Deleting || own == nil && s.own.DeletedJob(job.Key()) != nil
 		wasRetired := wasDeleted || own != nil && own.Shadow

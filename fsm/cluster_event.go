@@ -173,9 +173,9 @@ func (s *restoration) restoreClusterEvents() {
 	if !s.own.supports(model.FeatureClusterEvents) {
 		return
 	}
-	s.put(tableEventCursor, new(s.own.eventCursor()))
+	s.change.put(tableEventCursor, new(s.own.eventCursor()))
 	for e := range scan[model.ClusterEvent](s.own, tableClusterEvents, indexID, nil) {
-		s.put(tableClusterEvents, e)
+		s.change.put(tableClusterEvents, e)
 	}
 	recordClusterEvent(s.change, model.ClusterEvent{At: s.cmd.At, Kind: model.ClusterEventBackupRestored, From: s.result.CreatedAt.String()})
 }

@@ -145,7 +145,7 @@ func (s *restoration) inheritArchive(settings *model.Settings) {
 		return
 	}
 	backup := s.settings.Archive
-	past := model.LogRange{Cluster: s.settings.Cluster, After: backup.Since, Last: s.index - 1, FromBackup: true}
+	past := model.LogRange{Cluster: s.settings.Cluster, After: backup.Since, Last: s.change.index - 1, FromBackup: true}
 	ancestors := slices.Clone(backup.Ancestors)
 	if s.bringsArchive() {
 		ancestors = append(ancestors, model.LogRange{Cluster: past.Cluster, After: past.After, Last: s.result.Index})
@@ -170,7 +170,7 @@ func (s *restoration) bringsArchive() bool {
 
 // noteUnarchived records whether the restore discards runs that the archive does not get. The restored jobs cannot tell.
 func (s *restoration) noteUnarchived() {
-	settings := *s.Settings()
+	settings := *s.change.Settings()
 	if settings.Archive == nil {
 		return
 	}
@@ -182,7 +182,7 @@ func (s *restoration) noteUnarchived() {
 	if lacks {
 		settings.Archive = new(*settings.Archive)
 		settings.Archive.LacksReplaced = true
-		s.putSettings(&settings)
+		s.change.putSettings(&settings)
 	}
 }
 

@@ -200,7 +200,7 @@ func (s *restoration) erasedRuns() (ids []string) {
 	}
 	for i := range own.Archive.Erasures {
 		erasure := &own.Archive.Erasures[i]
-		for r := range s.runsOfErasure(erasure) {
+		for r := range s.change.runsOfErasure(erasure) {
 			if erasure.ErasesRun(r.ID, r.ModifyIndex) {
 				ids = append(ids, r.ID)
 			}
@@ -212,7 +212,7 @@ func (s *restoration) erasedRuns() (ids []string) {
 // discardRuns removes those of some runs that have ended.
 func (s *restoration) discardRuns(ids []string) {
 	for _, id := range ids {
-		if r := s.Run(id); r != nil && r.State.Ended() {
+		if r := s.change.Run(id); r != nil && r.State.Ended() {
 			discardErasedRun(s.change, r)
 		}
 	}

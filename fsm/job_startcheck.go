@@ -16,7 +16,7 @@ func (v *View) checkStarts(jobs []model.PutJob) error {
 	if !v.supports(model.FeatureCallbacks) {
 		return nil
 	}
-	search := startSearch{View: v, seen: map[model.JobKey]bool{}, depths: map[model.JobKey]int{}}
+	search := startSearch{view: v, seen: map[model.JobKey]bool{}, depths: map[model.JobKey]int{}}
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		links := spec.Links()
@@ -90,7 +90,7 @@ func (v *View) Users(namespace string, names ...string) iter.Seq[model.JobKey] {
 
 // startSearch walks from jobs to those that they start, by notify blocks, tasks and after lists. It looks at each job once.
 type startSearch struct {
-	*View
+	view *View
 	// seen is true for the jobs on the way, and false for those that lead into no circle.
 	seen map[model.JobKey]bool
 	way  []model.JobKey
@@ -107,10 +107,10 @@ func (s *startSearch) circleFrom(key model.JobKey) []model.JobKey {
 	}
 	s.seen[key], s.way = true, append(s.way, key)
 	var next []model.JobKey
-	for f := range s.Followers(key) {
+	for f := range s.view.Followers(key) {
 		next = append(next, f.JobKey())
 	}
-	if spec := s.currentSpec(key); spec != nil {
+	if spec := s.view.currentSpec(key); spec != nil {
 		for _, link := range spec.Links() {
 			if link.Starts() {
 				next = append(next, link.To)
@@ -129,7 +129,7 @@ func (s *startSearch) circleFrom(key model.JobKey) []model.JobKey {
 // callDepth returns how many levels of jobs a job calls. No circle may be reachable from the job.
 func (s *startSearch) callDepth(key model.JobKey) int {
 	depth, known := s.depths[key]
-	if spec := s.currentSpec(key); !known && spec != nil {
+	if spec := s.view.currentSpec(key); !known && spec != nil {
 		for _, link := range spec.Links() {
 			if link.Kind == model.LinkCall {
 				depth = max(depth, 1+s.callDepth(link.To))

@@ -11,11 +11,11 @@ import (
 // restoration turns the state of a backup into one that its new cluster can go on from:
 // what belongs to the cluster itself stays as it is, and nothing is believed to run.
 type restoration struct {
-	*change // of the new state, once its rows are there
-	own     *View
-	cmd     *RestoreBackup
-	next    *state
-	result  model.RestoreResult
+	change *change // of the new state, once its rows are there
+	own    *View
+	cmd    *RestoreBackup
+	next   *state
+	result model.RestoreResult
 	// records are the rows of the backup that did not fit into memory.
 	records []Record
 
@@ -146,18 +146,18 @@ func (s *restoration) note(row *model.Shard) {
 
 // finish changes what cannot stay as it was in the backup.
 func (s *restoration) finish() {
-	settings := restoredSettings(s.own.Settings(), s.settings, s.cmd.At, s.index)
+	settings := restoredSettings(s.own.Settings(), s.settings, s.cmd.At, s.change.index)
 	if s.settings != nil {
 		s.result.Backup = s.settings.Security
 	}
 	s.restoreTokens(settings)
 	s.inheritArchive(settings)
-	s.putSettings(settings)
+	s.change.putSettings(settings)
 	s.noteRestore()
 	s.noteUnarchived()
 	s.restoreNodes()
 	for cond := range s.own.Problems() {
-		s.put(tableProblems, new(*cond))
+		s.change.put(tableProblems, new(*cond))
 	}
 	s.restoreSignOuts()
 	s.restoreSecrets()
@@ -172,36 +172,36 @@ func (s *restoration) finish() {
 	if s.result.CreatedAt > s.cmd.At.Add(committedAhead) {
 		s.goBack()
 	}
-	if s.supports(model.FeatureOriginRules) && !model.FeatureOriginRules.InFormat(s.result.Format) {
+	if s.change.supports(model.FeatureOriginRules) && !model.FeatureOriginRules.InFormat(s.result.Format) {
 		upgradeState(s.change)
 	}
-	if s.supports(model.FeatureRestoreKeepsPauses) { // before anything below can start a run
+	if s.change.supports(model.FeatureRestoreKeepsPauses) { // before anything below can start a run
 		s.keepPauses()
 	}
 	s.noteResumed()
-	if s.cmd.CatchUp && s.supports(model.FeatureRestoreDropsSuccesses) {
-		for _, key := range s.NotedFollowers() {
+	if s.cmd.CatchUp && s.change.supports(model.FeatureRestoreDropsSuccesses) {
+		for _, key := range s.change.NotedFollowers() {
 			startIfDue(s.change, key, "", s.cmd.At)
 		}
 	}
 	syncAllRepeats(s.change, s.cmd.At)
-	s.result.Runs = count(s.AllRuns(""))
+	s.result.Runs = count(s.change.AllRuns(""))
 }
 
 // restoreNotifications drops those that waited, but for services that keep incidents: these are to agree with the
 // alerts, and take an event twice without harm.
 func (s *restoration) restoreNotifications() {
-	for _, n := range s.pendingNotifications() {
+	for _, n := range s.change.pendingNotifications() {
 		if !model.ReceiverKindOf(n.Kind).Incidents {
 			dropNotification(s.change, n, "it waited when the backup was made that this cluster was restored from, and may have been delivered since")
 			s.result.Dropped++
 		}
 	}
-	for r := range s.Receivers() {
+	for r := range s.change.Receivers() {
 		retryNow(s.change, &r.Spec, s.cmd.At)
 	}
-	if n := count(s.Receivers()); n > 0 { // without history the counts are gone
-		s.countNotifications(func(stats *NotifyStats) { stats.Receivers = n })
+	if n := count(s.change.Receivers()); n > 0 { // without history the counts are gone
+		s.change.countNotifications(func(stats *NotifyStats) { stats.Receivers = n })
 	}
 }
 
@@ -209,13 +209,13 @@ func (s *restoration) restoreNotifications() {
 // cluster time is set back.
 func (s *restoration) goBack() {
 	settings, was := *s.change.Settings(), s.settings.ClockOrZero()
-	clock := restoredClock(settings.ClockOrZero(), was, s.cmd.At, s.index)
-	addEra(clock, eraOf(&was, s.result.CreatedAt, s.index))
+	clock := restoredClock(settings.ClockOrZero(), was, s.cmd.At, s.change.index)
+	addEra(clock, eraOf(&was, s.result.CreatedAt, s.change.index))
 	settings.Clock = clock
-	s.putSettings(&settings)
+	s.change.putSettings(&settings)
 	shiftJobs(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
 	shiftSilences(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
-	if s.supports(model.FeatureRestoreShiftsAlerts) {
+	if s.change.supports(model.FeatureRestoreShiftsAlerts) {
 		shiftDeliveries(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
 	}
 	rewindJobs(s.change, s.cmd.At)
@@ -251,10 +251,10 @@ func restoredClock(own, backup model.Clock, at model.Time, index uint64) *model.
 func (s *restoration) restoreNodes() {
 	for n := range s.own.Nodes() {
 		member := *n
-		s.putNode(&member)
+		s.change.putNode(&member)
 	}
 	for e := range scan[model.ScaleEvent](s.own, tableScaling, indexID, nil) {
-		s.put(tableScaling, e)
+		s.change.put(tableScaling, e)
 	}
 	for _, n := range s.nodes {
 		if !s.named[n.ID] || s.own.Node(n.ID) != nil {
@@ -268,7 +268,7 @@ func (s *restoration) restoreNodes() {
 		if n.Worker {
 			n.StatusSetBy = "" // a worker that the autoscaler has stopped would keep its access
 		}
-		s.putNode(n)
+		s.change.putNode(n)
 	}
 }
 
@@ -279,7 +279,7 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 	n, live := 0, false
 	for t := range s.own.Tokens() {
 		own := *t
-		s.put(tableTokens, &own)
+		s.change.put(tableTokens, &own)
 		live = live || own.Live(s.cmd.At)
 		n++
 	}
@@ -292,11 +292,11 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 	}
 	for _, t := range s.tokens {
 		switch {
-		case s.token(t.ID) != nil:
-		case t.Live(s.cmd.At) && (backup.Pin != settings.Pin || n >= model.MaxTokens || s.liveToken(t.Name, s.cmd.At) != nil):
+		case s.change.token(t.ID) != nil:
+		case t.Live(s.cmd.At) && (backup.Pin != settings.Pin || n >= model.MaxTokens || s.change.liveToken(t.Name, s.cmd.At) != nil):
 			s.result.Tokens++
 		case n < model.MaxTokens:
-			s.put(tableTokens, t)
+			s.change.put(tableTokens, t)
 			n++
 			if t.Live(s.cmd.At) {
 				s.result.RestoredTokens++
@@ -310,14 +310,14 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 func (s *restoration) restoreSecrets() {
 	n, size := 0, 0
 	keep := func(row *model.StoredSecret) {
-		s.put(tableSecrets, row)
+		s.change.put(tableSecrets, row)
 		n, size = n+1, size+len(row.Sealed)
 	}
 	for own := range s.own.Secrets() {
 		keep(new(*own))
 	}
 	for _, row := range s.secrets {
-		if s.Secret(row.Namespace, row.Name) == nil && s.validateSecret(row) == nil && secretsFit(n+1, size+len(row.Sealed)) {
+		if s.change.Secret(row.Namespace, row.Name) == nil && s.change.validateSecret(row) == nil && secretsFit(n+1, size+len(row.Sealed)) {
 			keep(row)
 		}
 	}
@@ -326,13 +326,13 @@ func (s *restoration) restoreSecrets() {
 // restoreExecutors keeps this cluster's registered executors and jobId generations for the apps that the backup has.
 func (s *restoration) restoreExecutors() {
 	for app := range s.own.ExecutorApps() {
-		if generations := s.own.jobGenerations(app.Key()); generations != nil && s.ExecutorApp(app.Key()) != nil {
-			s.put(tableJobGenerations, new(*generations))
+		if generations := s.own.jobGenerations(app.Key()); generations != nil && s.change.ExecutorApp(app.Key()) != nil {
+			s.change.put(tableJobGenerations, new(*generations))
 		}
 	}
 	for e := range s.own.Executors() {
-		if s.ExecutorApp(e.Key()) != nil {
-			s.put(tableExecutors, new(*e))
+		if s.change.ExecutorApp(e.Key()) != nil {
+			s.change.put(tableExecutors, new(*e))
 		}
 	}
 }
@@ -342,13 +342,13 @@ func (s *restoration) restoreExecutors() {
 func (s *restoration) restoreAudit() {
 	if s.isOwnPast() { // this cluster has the rows of the backup, in memory or in the archive
 		for page := range scan[auditPage](s.own, tableAudit, indexID, nil) {
-			s.put(tableAudit, page)
+			s.change.put(tableAudit, page)
 		}
 	} else {
 		s.mergeAuditOfBackup()
 	}
-	if s.actor != nil {
-		s.addAudit(&model.AuditRow{Index: s.index, Actor: *s.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
+	if s.change.actor != nil {
+		s.change.addAudit(&model.AuditRow{Index: s.change.index, Actor: *s.change.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
 	}
 }
 
@@ -356,17 +356,17 @@ func (s *restoration) mergeAuditOfBackup() {
 	own := slices.Collect(s.own.Audit())
 	slices.Reverse(own)
 	rows := mergeAudit(own, s.audit)
-	if !s.supports(model.FeatureAuditClasses) {
+	if !s.change.supports(model.FeatureAuditClasses) {
 		rows = rows[max(0, len(rows)-MaxAuditRows):]
 	}
 	if s.own.Settings().Archive != nil { // the new numbers must follow those in the archives of both clusters
 		for _, row := range slices.Concat(own, s.audit) {
-			s.draft.firstAuditSeq = max(s.draft.firstAuditSeq, row.Seq+restoreGap)
+			s.change.draft.firstAuditSeq = max(s.change.draft.firstAuditSeq, row.Seq+restoreGap)
 		}
 	}
 	for _, row := range rows {
 		next := *row
-		s.addAudit(&next)
+		s.change.addAudit(&next)
 	}
 }
 
@@ -379,7 +379,7 @@ func (s *restoration) settleFires() {
 		if wanted && f.ScheduledAt > s.result.CreatedAt && s.decideAgain(f) {
 			continue
 		}
-		run := s.Run(f.RunID)
+		run := s.change.Run(f.RunID)
 		if run == nil {
 			continue // without history
 		}
@@ -392,59 +392,59 @@ func (s *restoration) settleFires() {
 		}
 		decideOutcome(s.change, run, model.OutcomeSkipped, model.ReasonRestored, s.cmd.At)
 		if run.FollowedAt == 0 {
-			s.deleteRun(run.ID)
+			s.change.deleteRun(run.ID)
 		}
 	}
 }
 
 // staysHeld reports whether a run is kept for the resume of a paused follower, which is to catch up.
 func (s *restoration) staysHeld(r *model.Run) bool {
-	return s.cmd.CatchUp && r.Held && r.Trigger == model.TriggerAfter && r.FollowedAt != 0 && len(r.WaitsFor) == 0 && !s.anyBegun(r.ID)
+	return s.cmd.CatchUp && r.Held && r.Trigger == model.TriggerAfter && r.FollowedAt != 0 && len(r.WaitsFor) == 0 && !s.change.anyBegun(r.ID)
 }
 
 // decideAgain forgets a fire and its run, and has the schedule come to it once more. It
 // reports whether there still is that schedule.
 func (s *restoration) decideAgain(f *model.Fire) bool {
-	cur := s.cursor(f.JobKey(), f.Schedule)
+	cur := s.change.cursor(f.JobKey(), f.Schedule)
 	if cur == nil || cur.Version != f.Version || f.Upstream != nil {
 		return false
 	}
 	if !s.cmd.NoHistory {
-		s.deleteFire(f)
-		s.deleteRun(f.RunID)
+		s.change.deleteFire(f)
+		s.change.deleteRun(f.RunID)
 	}
 	back := *cur
 	if back.Next == 0 || f.ScheduledAt < back.Next {
 		back.Next, back.Local = f.ScheduledAt, 0
 	}
 	back.Decided = min(back.Decided, f.ScheduledAt-1)
-	s.putCursor(&back)
+	s.change.putCursor(&back)
 	return true
 }
 
 // mayHaveStarted reports whether something of a run may have started by the time of the
 // backup.
 func (s *restoration) mayHaveStarted(r *model.Run) bool {
-	gate := s.Shard(r.ID, r.Gate, 0)
+	gate := s.change.Shard(r.ID, r.Gate, 0)
 	return r.Opened && !(r.Held && r.FollowedAt != 0) || gate != nil && (gate.Known || gate.Maybe || gate.State.Held() && r.NotBefore <= s.result.CreatedAt)
 }
 
 // endRuns ends what was active: nobody knows what has become of it since.
 func (s *restoration) endRuns() {
-	why := s.text(textActiveInBackup, s.result.CreatedAt)
-	for r := range s.AllActiveRuns() {
+	why := s.change.text(textActiveInBackup, s.result.CreatedAt)
+	for r := range s.change.AllActiveRuns() {
 		if !s.staysHeld(r) {
 			s.endRun(r, why)
 			s.result.Ended++
 		}
 	}
-	for r := range s.AllDelayedRuns() {
+	for r := range s.change.AllDelayedRuns() {
 		if r.NotBefore <= s.cmd.At && !s.cmd.CatchUp {
 			s.endRun(r, "it became due after the backup of "+s.result.CreatedAt.String()+" was made, and may have run since")
 			s.result.Ended++
 		}
 	}
-	for j := range s.Jobs(model.JobKey{}) {
+	for j := range s.change.Jobs(model.JobKey{}) {
 		if j = withEndedCommand(s.change, j, s.cmd.At); j.Deleting {
 			removeJob(s.change, j)
 			s.result.Jobs--
@@ -458,29 +458,29 @@ func (s *restoration) endRun(old *model.Run, why string) {
 	r := *old
 	r.State, r.Reason, r.EndedAt = model.RunCancelled, why, s.cmd.At
 	r.Cancelling, r.Condition, r.WaitsFor, r.Held, r.WakeAt = true, nil, nil, false, 0
-	for t := range s.Tasks(r.ID) {
+	for t := range s.change.Tasks(r.ID) {
 		if t.State.Ended() {
 			continue
 		}
-		for shard := range s.ShardsOfTask(r.ID, t.Name) {
+		for shard := range s.change.ShardsOfTask(r.ID, t.Name) {
 			if shard.State.Held() {
 				lost := *shard
 				lost.State, lost.Why, lost.Reason = model.ShardCancelled, "", why
 				lost.Offered = nil
 				dropResult(&lost.Current)
 				lost.Current.Outcome, lost.Current.EndedAt = model.AttemptLost, s.cmd.At
-				s.putShard(&lost)
+				s.change.putShard(&lost)
 			}
 		}
 		cancelTask(s.change, t, s.cmd.At)
 		r.TasksDone++
 		r.TasksFailed++
 	}
-	r.Bytes = s.bytesOf(&r)
-	if s.supports(model.FeatureCauses) {
+	r.Bytes = s.change.bytesOf(&r)
+	if s.change.supports(model.FeatureCauses) {
 		r.Failure = &model.Cause{Kind: model.CauseRestored, Until: s.cmd.At, Text: why}
 	}
-	s.putRun(&r)
+	s.change.putRun(&r)
 	keepResult(s.change, &r)
 	boundRuns(s.change, r.JobKey(), &r)
 }

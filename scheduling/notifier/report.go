@@ -13,7 +13,7 @@ const maxJobsTried = 1000
 
 // report builds the command that brings the state in line with the current conditions.
 type report struct {
-	*fsm.View
+	view      *fsm.View
 	cmd       *fsm.NoteConditions
 	receivers []*model.Receiver
 }
@@ -32,7 +32,7 @@ func (r *report) raise(cond model.Condition) {
 	}
 	switch {
 	case cond.Event != "" && slices.ContainsFunc(r.receivers, func(to *model.Receiver) bool { return r.address(&cond, to, jobs) }):
-	case r.Problem(cond.Key()) != nil:
+	case r.view.Problem(cond.Key()) != nil:
 		return
 	case cond.Problem != nil: // only record it; an alert that one job's silence holds would hide the jobs that follow
 		cond.Event = ""
@@ -44,16 +44,16 @@ func (r *report) raise(cond model.Condition) {
 // that is neither silenced nor muted for this receiver, and reports false if there is none.
 func (r *report) address(cond *model.Condition, to *model.Receiver, jobs []string) bool {
 	if len(jobs) == 0 {
-		return r.Unannounced(to, cond)
+		return r.view.Unannounced(to, cond)
 	}
 	mayWatch := to.Spec.Covers(cond.Namespace) && (to.Jobs > 0 || to.Spec.Watches(cond))
-	if !mayWatch || r.ConditionAlert(to.Spec.Key(), cond) != nil {
+	if !mayWatch || r.view.ConditionAlert(to.Spec.Key(), cond) != nil {
 		return false
 	}
 	other := *cond
 	for _, job := range jobs {
 		other.Job = job
-		if r.SilenceOfJob(model.JobKey{Namespace: cond.Namespace, Name: job}, r.cmd.At) == nil && r.Unannounced(to, &other) {
+		if r.view.SilenceOfJob(model.JobKey{Namespace: cond.Namespace, Name: job}, r.cmd.At) == nil && r.view.Unannounced(to, &other) {
 			cond.Job = job
 			return true
 		}
@@ -64,15 +64,15 @@ func (r *report) address(cond *model.Condition, to *model.Receiver, jobs []strin
 // reported yields the recorded problems, and then the conditions of all open alerts. An alert has no record if an older
 // version has opened it, or if it was restored from a backup.
 func (r *report) reported(yield func(*model.Condition) bool) {
-	for cond := range r.Problems() {
+	for cond := range r.view.Problems() {
 		if !yield(cond) {
 			return
 		}
 	}
 	for _, receiver := range r.receivers {
-		alerts := r.ConditionAlerts
+		alerts := r.view.ConditionAlerts
 		if receiver.Spec.AllNamespaces {
-			alerts = r.AlertsOf
+			alerts = r.view.AlertsOf
 		}
 		for a := range alerts(receiver.Spec.Key()) {
 			if a.IsCondition() && !yield(a.Condition()) {

@@ -59,7 +59,7 @@ func (w *watcher) noteLateRuns(ctx context.Context) {
 func (w *watcher) noteConditions(ctx context.Context) {
 	found, reporting := w.cfg.Conditions(ctx)
 	v := w.cfg.Store.Read()
-	r := &report{View: v, cmd: &fsm.NoteConditions{At: w.cfg.Now()}, receivers: slices.Collect(v.Receivers())}
+	r := &report{view: v, cmd: &fsm.NoteConditions{At: w.cfg.Now()}, receivers: slices.Collect(v.Receivers())}
 	holding := map[topic]time.Time{}
 	var ofCluster []model.Condition
 	var others []sighting
@@ -108,7 +108,7 @@ func silentForLong(v *fsm.View, cond *model.Condition) bool {
 
 // clear adds the reported conditions that are over.
 func (w *watcher) clear(r *report, reporting map[string]bool) {
-	for member := range r.Problems() {
+	for member := range r.view.Problems() {
 		if member.Group != "" && w.isUnknown(member) {
 			w.holding[topic{Kind: member.Problem.Kind, Namespace: member.Problem.Namespace, Subject: member.Group}] = time.Now()
 		}
@@ -120,7 +120,7 @@ func (w *watcher) clear(r *report, reporting map[string]bool) {
 		if _, seen := over[t]; holds || seen || w.isUnknown(cond) {
 			continue
 		}
-		if cond.Event == model.EventReceiverFailing && hasStuckNotification(r.View, r.receivers, cond.Subject, r.cmd.At) {
+		if cond.Event == model.EventReceiverFailing && hasStuckNotification(r.view, r.receivers, cond.Subject, r.cmd.At) {
 			w.holding[t] = time.Now()
 			continue
 		}
@@ -162,7 +162,7 @@ func hasStuckNotification(v *fsm.View, receivers []*model.Receiver, subject stri
 // reports is true if the condition's node is in contact with the leader.
 func endOf(r *report, cond *model.Condition, reports bool) (text string, closed bool) {
 	isSubject := func(receiver *model.Receiver) bool { return receiver.Spec.Key().String() == cond.Subject }
-	switch node := r.NodeByName(cond.Subject); {
+	switch node := r.view.NodeByName(cond.Subject); {
 	case cond.Problem != nil:
 		return "this no longer applies: " + cond.Text, false
 	case cond.Event == model.EventReceiverFailing && !slices.ContainsFunc(r.receivers, isSubject):

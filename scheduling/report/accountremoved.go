@@ -62,7 +62,7 @@ func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r mod
 
 // removedCounter counts the removed records of some jobs in a range from countable.
 type removedCounter struct {
-	*State
+	state *State
 	model.Range
 	// parts lists the jobs whose records in a part of a day are still to be read. Most jobs have the same parts.
 	parts  map[dayPart][]model.JobKey
@@ -76,7 +76,7 @@ type dayPart struct {
 }
 
 func (s *State) newRemovedCounter(r model.Range) *removedCounter {
-	return &removedCounter{State: s, Range: r, parts: map[dayPart][]model.JobKey{}}
+	return &removedCounter{state: s, Range: r, parts: map[dayPart][]model.JobKey{}}
 }
 
 // add counts a job's records, or leaves some of them to finish. Every call must have the same counts.
@@ -88,12 +88,12 @@ func (c *removedCounter) add(j *catalog.Job, fires counts, others *api.RunCounts
 			part := dayPart{r, t.ofRuns}
 			c.parts[part] = append(c.parts[part], j.Key)
 		}
-		if t.isCutBy(whole.From) && c.hasDayInArchive(t, whole.From) {
+		if t.isCutBy(whole.From) && c.state.hasDayInArchive(t, whole.From) {
 			end := min(whole.From-whole.From%utcDay+utcDay, whole.To)
 			readLater(model.Range{From: whole.From, To: end})
 			whole.From = end
 		}
-		if whole.From < whole.To && t.isCutBy(whole.To) && c.hasDayInArchive(t, whole.To) {
+		if whole.From < whole.To && t.isCutBy(whole.To) && c.state.hasDayInArchive(t, whole.To) {
 			start := max(whole.To-whole.To%utcDay, whole.From)
 			readLater(model.Range{From: start, To: whole.To})
 			whole.To = start
@@ -113,7 +113,7 @@ func (c *removedCounter) finish() *api.Incomplete {
 	if len(c.parts) == 0 {
 		return nil
 	}
-	reader := c.archived()
+	reader := c.state.archived()
 	before := reader.Loss()
 	for part, jobs := range c.parts {
 		if part.ofRuns {
@@ -131,7 +131,7 @@ func (c *removedCounter) finish() *api.Incomplete {
 // countRuns counts the runs that have no row in the ledger. For a follower's run, only its record tells.
 func (c *removedCounter) countRuns(jobs []model.JobKey, r model.Range) {
 	var followers []archive.Entry
-	c.archived().ScanRuns(jobs, r, model.Range{}, unscheduled, func(e *archive.Entry) bool {
+	c.state.archived().ScanRuns(jobs, r, model.Range{}, unscheduled, func(e *archive.Entry) bool {
 		if trigger := e.Trigger(); trigger == model.TriggerAfter || trigger == model.TriggerNotify {
 			followers = append(followers, e.Clone())
 		} else {
@@ -139,7 +139,7 @@ func (c *removedCounter) countRuns(jobs []model.JobKey, r model.Range) {
 		}
 		return true
 	})
-	for _, record := range c.archived().Load(followers, false) {
+	for _, record := range c.state.archived().Load(followers, false) {
 		if record.Run != nil && !record.Run.HasOwnFire() {
 			c.others.Add(record.Run.State, 1)
 		}
@@ -148,7 +148,7 @@ func (c *removedCounter) countRuns(jobs []model.JobKey, r model.Range) {
 
 func (c *removedCounter) countFires(jobs []model.JobKey, r model.Range) {
 	var others []archive.Entry
-	c.archived().ScanFires(jobs, r, func(e *archive.Entry) bool {
+	c.state.archived().ScanFires(jobs, r, func(e *archive.Entry) bool {
 		if e.IsPlain() {
 			c.fires.add(e.Class(), 1)
 		} else {
@@ -156,9 +156,9 @@ func (c *removedCounter) countFires(jobs []model.JobKey, r model.Range) {
 		}
 		return true
 	})
-	for _, record := range c.archived().Load(others, false) {
+	for _, record := range c.state.archived().Load(others, false) {
 		if record.Fire != nil {
-			c.countRow(c.fires, record.Fire, r)
+			c.state.countRow(c.fires, record.Fire, r)
 		}
 	}
 }

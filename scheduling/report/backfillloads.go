@@ -25,14 +25,14 @@ func (s *State) leaveOutFullLoads(p *PastTimes, params map[string]string) {
 
 // whyFullLoad explains why a new run for a time of an incremental job would load all data again, or returns "".
 func (p *makeUpPlanner) whyFullLoad(t undoneTime) string {
-	if current := p.LatestVersion(t.job); current != nil && current.Spec().HasScheduleParams() {
+	if current := p.state.LatestVersion(t.job); current != nil && current.Spec().HasScheduleParams() {
 		if p.schedules[t.job] == nil {
 			p.schedules[t.job] = newPastSchedules(current)
 		}
-		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.versionOfRow(t.job, t.Row))
+		t.Schedules, _ = p.schedules[t.job].at(t.Time, p.state.versionOfRow(t.job, t.Row))
 	}
-	if fsm.LacksLastSuccess(p.View, t.job, t.BackfillTime, p.Params) {
-		return p.text("no success before that time is known, and later times have been loaded, so a run would load all data again")
+	if fsm.LacksLastSuccess(p.state.View, t.job, t.BackfillTime, p.Params) {
+		return p.state.text("no success before that time is known, and later times have been loaded, so a run would load all data again")
 	}
 	return ""
 }

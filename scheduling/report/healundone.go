@@ -75,8 +75,8 @@ func (s *State) ToHeal(req MakeUpRequest, reasons []string) (*MakeUps, error) {
 		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
 	})
 	everyRow := func(*model.Fire) bool { return true }
-	err := p.eachTimeOfRows(p.query, everyRow, slices.Contains(reasons, model.ReasonCalendar), p.plan, func(row *model.Fire, t fsm.BackfillTime) {
-		skipped := undoneTime{BackfillTime: t, job: row.JobKey(), way: model.OutcomeSkipped, row: row, request: p.Backfill(row.JobKey(), t.Time)}
+	err := p.state.eachTimeOfRows(p.query, everyRow, slices.Contains(reasons, model.ReasonCalendar), p.plan, func(row *model.Fire, t fsm.BackfillTime) {
+		skipped := undoneTime{BackfillTime: t, job: row.JobKey(), way: model.OutcomeSkipped, row: row, request: p.state.Backfill(row.JobKey(), t.Time)}
 		switch {
 		case p.isArchived(skipped.request):
 			p.plan.of(skipped.job).LeftOut++
@@ -94,8 +94,8 @@ func (s *State) ToHeal(req MakeUpRequest, reasons []string) (*MakeUps, error) {
 // ToMakeUp returns the times that have failed, were cancelled or were missed.
 func (s *State) ToMakeUp(req MakeUpRequest) (*MakeUps, error) {
 	p := s.planner(req, model.Class.IsMishap)
-	return p.result(p.eachUndoneTime(p.query, p.plan, func(t undoneTime) {
-		if req.Node == "" || t.way == model.UndoneQueued || p.involvesNode(t, req.Node) {
+	return p.result(p.state.eachUndoneTime(p.query, p.plan, func(t undoneTime) {
+		if req.Node == "" || t.way == model.UndoneQueued || p.state.involvesNode(t, req.Node) {
 			p.add(t)
 		}
 	}))
@@ -112,22 +112,22 @@ func (s *State) ToRepeat(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	}
 	p := s.planner(req, func(c model.Class) bool { return c.Result() == model.RunFailed })
 	p.plan.of(key)
-	for b := range p.Backfills(key, req.From) {
-		row := undone.RowOf(p.View, b)
+	for b := range p.state.Backfills(key, req.From) {
+		row := undone.RowOf(p.state.View, b)
 		t := undoneTime{BackfillTime: timeOfRequest(b), job: key, way: model.UndoneFailed, row: row, request: b}
 		switch {
 		case !req.Has(b.Time):
-		case (b.UnlessDone || b.HadParams || fsm.LatestRun(row, b).Result == model.RunFailed) && (b.Queued || p.RunActive(b.RunID)):
+		case (b.UnlessDone || b.HadParams || fsm.LatestRun(row, b).Result == model.RunFailed) && (b.Queued || p.state.RunActive(b.RunID)):
 			t.way = model.UndoneQueued
 			p.add(t)
-		case fsm.HasFailed(p.View, row, b, true):
+		case fsm.HasFailed(p.state.View, row, b, true):
 			p.add(t)
 		}
 	}
 	everyRow := func(f *model.Fire) bool {
-		return p.Backfill(key, f.ScheduledAt) == nil && fsm.HasFailed(p.View, f, nil, false)
+		return p.state.Backfill(key, f.ScheduledAt) == nil && fsm.HasFailed(p.state.View, f, nil, false)
 	}
-	return p.result(p.eachTimeOfRows(p.query, everyRow, false, p.plan, func(row *model.Fire, t fsm.BackfillTime) {
+	return p.result(p.state.eachTimeOfRows(p.query, everyRow, false, p.plan, func(row *model.Fire, t fsm.BackfillTime) {
 		p.add(undoneTime{BackfillTime: t, job: key, way: model.UndoneFailed, row: row})
 	}))
 }
@@ -159,7 +159,7 @@ func (p *makeUpPlanner) result(err error) (*MakeUps, error) {
 		return nil, err
 	}
 	p.noteMissingRows(p.plan, p.query)
-	m := &MakeUps{Jobs: p.finishAll(p.plan, p.Params), Undecided: len(p.leftOut)}
+	m := &MakeUps{Jobs: p.state.finishAll(p.plan, p.Params), Undecided: len(p.leftOut)}
 	p.taken = slices.DeleteFunc(p.taken, func(t undoneTime) bool {
 		_, stays := slices.BinarySearchFunc(p.plan[t.job].Times, t.Time, func(b fsm.BackfillTime, t model.Time) int { return cmp.Compare(b.Time, t) })
 		return !stays
@@ -170,7 +170,7 @@ func (p *makeUpPlanner) result(err error) (*MakeUps, error) {
 		})
 		times = slices.CompactFunc(times, func(a, b undoneTime) bool { return a.job == b.job && a.Time == b.Time })
 		for _, t := range times[:min(len(times), api.MaxUndoneTimes-len(m.Listed))] {
-			m.Listed = append(m.Listed, p.describeUndone(t))
+			m.Listed = append(m.Listed, p.state.describeUndone(t))
 		}
 	}
 	return m, nil
@@ -183,7 +183,7 @@ func (s *State) CountUndone(jobs model.Selector, r model.Range, ways ...string) 
 	hadRun := func(c model.Class) bool { return c.Outcome() == model.OutcomeRan && c.IsMishap() }
 	q := catalog.FireQuery{Jobs: jobs, Range: r, Class: hadRun}
 	past := s.withPastTimes(q, maxTimes)
-	err := past.eachUndoneTime(q, pastTimesByJob{}, func(t undoneTime) {
+	err := past.state.eachUndoneTime(q, pastTimesByJob{}, func(t undoneTime) {
 		if slices.Contains(ways, t.way) {
 			u.Add(t.way, 1, t.Time, t.Time)
 		}
@@ -279,11 +279,11 @@ func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 // reasonToLeaveOut explains why a time must not be made up without a person's decision, and returns a command with which
 // the person can continue its run, if there is one. Otherwise it notes in t the run that would be resumed.
 func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
-	runID, _ := t.latest(p.View)
+	runID, _ := t.latest(p.state.View)
 	b := t.request
 	t.needsParams = len(p.Params) == 0 && (t.row.HadParams() || b != nil && b.HadParams && b.RunID == runID)
 	if t.needsParams {
-		return p.text("its run was given params, which a new run would not get"), "rota retry " + runID
+		return p.state.text("its run was given params, which a new run would not get"), "rota retry " + runID
 	}
 	if p.Again {
 		return "", ""
@@ -291,28 +291,28 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 	if len(p.Params) > 0 {
 		return p.whyFullLoad(*t), ""
 	}
-	if p.hasUncountedSuccess(runID) {
-		return p.text("a lost node has reported a success that did not count"), "rota why " + runID
+	if p.state.hasUncountedSuccess(runID) {
+		return p.state.text("a lost node has reported a success that did not count"), "rota why " + runID
 	}
 	if why := p.whyUnknown(*t); why != "" {
 		return why, ""
 	}
-	m := fsm.PlanMakeUp(p.View, t.row, t.request, p.Now)
-	reloads := fsm.RepeatedLoads(p.View, t.job, t.Time, t.row, t.request, m.RunID)
+	m := fsm.PlanMakeUp(p.state.View, t.row, t.request, p.state.Now)
+	reloads := fsm.RepeatedLoads(p.state.View, t.job, t.Time, t.row, t.request, m.RunID)
 	switch {
 	case m.RunID != "" && p.isArchived(t.request):
-		return p.text("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
+		return p.state.text("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
 	case m.Task != "":
-		return p.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.text)), fromTaskCommand(m)
+		return p.state.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.state.text)), fromTaskCommand(m)
 	case m.Unsafe != nil:
-		return p.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.text)), ""
+		return p.state.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.state.text)), ""
 	case len(reloads) > 0:
-		why = p.text("a later run has loaded its period, and task %s would load it again", reloads[0])
-		return cmp.Or(p.whyFullLoad(*t), why), p.markDoneCommand(runID, reloads)
+		why = p.state.text("a later run has loaded its period, and task %s would load it again", reloads[0])
+		return cmp.Or(p.whyFullLoad(*t), why), p.state.markDoneCommand(runID, reloads)
 	case m.RunID == "":
 		return p.whyFullLoad(*t), ""
-	case !p.Settings().Supports(model.FeatureResumingHeals):
-		return p.text("a heal can resume runs only after all servers have been upgraded"), "rota retry " + m.RunID + " --update"
+	case !p.state.Settings().Supports(model.FeatureResumingHeals):
+		return p.state.text("a heal can resume runs only after all servers have been upgraded"), "rota retry " + m.RunID + " --update"
 	default:
 		t.resumes = m.RunID
 	}

@@ -114,7 +114,7 @@ func TestMakingUpReadsTheArchive(t *testing.T) {
 		t.Errorf("the explanation of a healed time is:\n%s", text)
 	}
 	past := w.state().withPastTimes(catalog.FireQuery{Range: model.Range{From: midnight}, Class: model.Class.IsMishap}, maxTimes)
-	same(t, "the count of explanations", undone.OfJob(past.View, fsmtest.Key("a"), midnight, w.now, 0).Count(), 1)
+	same(t, "the count of explanations", undone.OfJob(past.state.View, fsmtest.Key("a"), midnight, w.now, 0).Count(), 1)
 	skipped, _ := w.state().ToHeal(MakeUpRequest{Range: model.Range{From: midnight, To: w.now}}, nil)
 	same(t, "the skipped times", []int{len(skipped.Jobs[0].Times), skipped.Jobs[0].LeftOut}, []int{1, 1})
 }

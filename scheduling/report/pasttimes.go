@@ -14,7 +14,7 @@ import (
 // pastState is a state that includes the archived records for some past times, so that heal, backfill and "rota why"
 // apply the same rule to the times that have left memory.
 type pastState struct {
-	*State
+	state *State
 	// memory is the state as Apply sees it.
 	memory *State
 	// truncated is set if the archive has more records than were read.
@@ -28,7 +28,7 @@ var requestTriggers = []string{model.TriggerHeal, model.TriggerBackfill, model.T
 
 // withPastTimes reads at most limit archived rows that match a query, and as many runs that may have done their work.
 func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
-	p := &pastState{State: s, memory: cmp.Or(s.withoutRecords, s), knowsRestore: map[model.JobKey]bool{}}
+	p := &pastState{state: s, memory: cmp.Or(s.withoutRecords, s), knowsRestore: map[model.JobKey]bool{}}
 	if s.archived() == nil {
 		return p
 	}
@@ -57,7 +57,7 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 		runs = append(runs, p.readRuns(s.archived().WithReplaced(), slices.Collect(maps.Keys(affected)), ended, nil, limit)...)
 	}
 	if len(rows)+len(runs) > 0 {
-		p.State = s.withView(fsm.WithPastTimes(s.View, rows, runs))
+		p.state = s.withView(fsm.WithPastTimes(s.View, rows, runs))
 	}
 	return p
 }
@@ -65,7 +65,7 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 // WithPastTime returns a disposable view that includes the archived records for one time of a job.
 func (s *State) WithPastTime(job model.JobKey, t model.Time) *fsm.View {
 	const maxRecords = 10_000
-	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).View
+	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).state.View
 }
 
 func requestsLeftUntil(j *catalog.Job) model.Time {
@@ -110,30 +110,30 @@ func (p *pastState) verdictFor(t undoneTime) *model.Fire {
 
 // whyUnknown explains why rota cannot tell whether a time has been done since its last record. It returns "" if it can.
 func (p *pastState) whyUnknown(t undoneTime) string {
-	j := p.Catalog().Job(t.job)
+	j := p.state.Catalog().Job(t.job)
 	latest := fsm.LatestRun(t.row, t.request)
-	if p.restoredAt(j, model.Range{From: t.Time}) > latest.EndedAt || t.row.MayHaveRun() && latest.RunID == "" {
+	if p.state.restoredAt(j, model.Range{From: t.Time}) > latest.EndedAt || t.row.MayHaveRun() && latest.RunID == "" {
 		if _, cached := p.knowsRestore[t.job]; !cached {
-			p.knowsRestore[t.job] = p.archiveHasReplacedRuns(selectorOf(t.job))
+			p.knowsRestore[t.job] = p.state.archiveHasReplacedRuns(selectorOf(t.job))
 		}
 		if !p.knowsRestore[t.job] {
-			return p.text("it may have run between a backup and its restore, and the archive lacks that period")
+			return p.state.text("it may have run between a backup and its restore, and the archive lacks that period")
 		}
 	}
 	if t.Archived == nil || requestsLeftUntil(j) < t.Time {
 		return ""
 	}
-	if lost, _ := p.lostUntil(j); lost >= t.Time {
-		return p.text("it may have been made up, and the archive lacks runs up to %s", min(lost, p.Now).Seconds())
+	if lost, _ := p.state.lostUntil(j); lost >= t.Time {
+		return p.state.text("it may have been made up, and the archive lacks runs up to %s", min(lost, p.state.Now).Seconds())
 	}
 	return ""
 }
 
 // noteMissingRows adds a note to the jobs for which rows that match a query are neither in memory nor in the archive.
 func (p *pastState) noteMissingRows(plan pastTimesByJob, q catalog.FireQuery) {
-	for j := range p.Catalog().Jobs(q.Jobs, model.JobKey{}) {
-		if until := p.firesRemovedUntil(j, &q); j.Row != nil && until != 0 && until >= q.From {
-			plan.of(j.Key).Note = p.text(`the history lacks outcomes up to %s, so earlier times may be missing: see "rota backfill --again"`, until.Seconds())
+	for j := range p.state.Catalog().Jobs(q.Jobs, model.JobKey{}) {
+		if until := p.state.firesRemovedUntil(j, &q); j.Row != nil && until != 0 && until >= q.From {
+			plan.of(j.Key).Note = p.state.text(`the history lacks outcomes up to %s, so earlier times may be missing: see "rota backfill --again"`, until.Seconds())
 		}
 	}
 }
@@ -145,7 +145,7 @@ func (s *State) DoneAfterBackup(r *model.Run) string {
 		return ""
 	}
 	p := s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(r.JobKey()), Range: model.Range{From: t, To: t + 1}}, maxTimes)
-	if b := p.Backfill(r.JobKey(), t); p.isArchived(b) && b.Result == model.RunSucceeded {
+	if b := p.state.Backfill(r.JobKey(), t); p.isArchived(b) && b.Result == model.RunSucceeded {
 		return b.RunID
 	}
 	return ""

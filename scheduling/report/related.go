@@ -25,7 +25,7 @@ const relatedPage = 1000
 
 // relatedSearch finds related runs one generation after the other.
 type relatedSearch struct {
-	*State
+	state     *State
 	namespace string
 	// erased holds the IDs of the erased run and of those that were found.
 	erased map[string]bool
@@ -41,25 +41,25 @@ type relatedSearch struct {
 // RunsRelatedToRun returns the runs that a run has called or notified, the new runs that have repeated it, and so on for
 // each of those. It searches memory and the archive.
 func (s *State) RunsRelatedToRun(ctx context.Context, run *model.Run) ([]api.RelatedRun, error) {
-	search := &relatedSearch{State: s, namespace: run.Namespace, erased: map[string]bool{run.ID: true}, lowest: run.CreateIndex, jobs: map[string]bool{run.Job: true}}
+	search := &relatedSearch{state: s, namespace: run.Namespace, erased: map[string]bool{run.ID: true}, lowest: run.CreateIndex, jobs: map[string]bool{run.Job: true}}
 	return search.run(ctx)
 }
 
 // RunsRelatedToJob is like RunsRelatedToRun for all ended runs of a job. It returns only runs of other jobs.
 func (s *State) RunsRelatedToJob(ctx context.Context, job model.JobKey) ([]api.RelatedRun, error) {
-	search := &relatedSearch{State: s, namespace: job.Namespace, erased: map[string]bool{}, job: job.Name}
+	search := &relatedSearch{state: s, namespace: job.Namespace, erased: map[string]bool{}, job: job.Name}
 	return search.run(ctx)
 }
 
 func (s *relatedSearch) run(ctx context.Context) ([]api.RelatedRun, error) {
 	inNamespace := model.Selector{Namespace: s.namespace}
-	archived := s.archivedJobs(inNamespace, 0, runsLeftUntil)
+	archived := s.state.archivedJobs(inNamespace, 0, runsLeftUntil)
 	for before := -1; before < len(s.found); {
 		before = len(s.found)
 		lowest, repeatable := s.lowest, slices.Sorted(maps.Keys(s.jobs))
 		s.lowest, s.jobs = math.MaxUint64, map[string]bool{}
-		for job := range s.Catalog().Jobs(inNamespace, model.JobKey{}) {
-			for run := range s.Runs(job.Key) {
+		for job := range s.state.Catalog().Jobs(inNamespace, model.JobKey{}) {
+			for run := range s.state.Runs(job.Key) {
 				s.consider(run)
 			}
 		}
@@ -78,8 +78,8 @@ func (s *relatedSearch) run(ctx context.Context) ([]api.RelatedRun, error) {
 // searchArchive considers the archived runs of some jobs that have one of the triggers, or any trigger if there are none.
 func (s *relatedSearch) searchArchive(ctx context.Context, jobs []model.JobKey, triggers []string, lowest uint64) error {
 	query := &catalog.RunQuery{Triggers: triggers}
-	for more := s.archived() != nil && len(jobs) > 0; more; more = query.After != nil {
-		runs, rest := s.archived().Runs(jobs, query, lowest, relatedPage)
+	for more := s.state.archived() != nil && len(jobs) > 0; more; more = query.After != nil {
+		runs, rest := s.state.archived().Runs(jobs, query, lowest, relatedPage)
 		for _, run := range runs {
 			s.consider(run)
 		}
@@ -130,12 +130,12 @@ func (s *relatedSearch) isRelated(run *model.Run) bool {
 
 // isFromJob reports whether a run of the erased job has called or notified a run, and is erased itself.
 func (s *relatedSearch) isFromJob(run *model.Run) bool {
-	if upstream := s.Run(run.UpstreamRunID); upstream != nil {
-		return upstream.Job == s.job && !s.IsInUse(upstream)
+	if upstream := s.state.Run(run.UpstreamRunID); upstream != nil {
+		return upstream.Job == s.job && !s.state.IsInUse(upstream)
 	}
 	if run.StartedBy != "" && run.RetryOf == "" {
 		return run.StartedBy == fsm.JobAsStarter(s.job)
 	}
 	isUpstream := func(r *model.Run) bool { return r.ID == run.UpstreamRunID && r.Job == s.job }
-	return run.UpstreamRunID != "" && slices.ContainsFunc(s.ArchivedRuns(run.UpstreamRunID), isUpstream)
+	return run.UpstreamRunID != "" && slices.ContainsFunc(s.state.ArchivedRuns(run.UpstreamRunID), isUpstream)
 }

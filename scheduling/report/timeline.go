@@ -36,7 +36,7 @@ type TimelineQuery struct {
 
 // timeline is an answer that is being made.
 type timeline struct {
-	*State
+	state *State
 	TimelineQuery
 	answer api.Timeline
 	// byJob or byNode has the places of the rows, unless there is one row for all.
@@ -57,7 +57,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 	if q.Group == "node" { // the index of the archive does not have the nodes of a run
 		s = s.inMemory()
 	}
-	t := &timeline{State: s.forDrawing(q.Jobs, q.Range), TimelineQuery: q, answer: api.Timeline{Range: q.Range, Rows: []api.TimelineRow{}}, byJob: map[catalog.ID]int{}}
+	t := &timeline{state: s.forDrawing(q.Jobs, q.Range), TimelineQuery: q, answer: api.Timeline{Range: q.Range, Rows: []api.TimelineRow{}}, byJob: map[catalog.ID]int{}}
 	if err := t.makeRows(); err != nil {
 		return api.Timeline{}, err
 	}
@@ -73,7 +73,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 }
 
 func (t *timeline) makeRows() error {
-	jobs := t.Catalog().Jobs(t.TimelineQuery.Jobs, model.JobKey{})
+	jobs := t.state.Catalog().Jobs(t.TimelineQuery.Jobs, model.JobKey{})
 	switch label, labelled := strings.CutPrefix(t.Group, "label:"); {
 	case t.Group == "job":
 		t.rowsOfJobs(jobs)
@@ -154,12 +154,12 @@ func (t *timeline) assign(j *catalog.Job, row int) {
 
 // itemsKeptFrom returns the time from which none of a job's fires and runs are missing, or 0 if none are.
 func (t *timeline) itemsKeptFrom(j *catalog.Job) model.Time {
-	return t.keptFrom(j, t.itemsRemovedUntil(j, model.Range{}))
+	return t.keptFrom(j, t.state.itemsRemovedUntil(j, model.Range{}))
 }
 
 // keptFrom returns the time that follows both a job's removed records and the latest restore of the job, or 0.
 func (t *timeline) keptFrom(j *catalog.Job, removedUntil model.Time) model.Time {
-	until := max(removedUntil, t.restoredAt(j, t.Range))
+	until := max(removedUntil, t.state.restoredAt(j, t.Range))
 	if until == 0 {
 		return 0
 	}
@@ -169,13 +169,13 @@ func (t *timeline) keptFrom(j *catalog.Job, removedUntil model.Time) model.Time 
 // rowsOfNodes makes a row for each node. Only runs know their nodes, and they are kept for less long than fires.
 func (t *timeline) rowsOfNodes(jobs iter.Seq[*catalog.Job]) {
 	names := map[string]bool{}
-	for n := range t.Nodes() {
+	for n := range t.state.Nodes() {
 		names[n.Name] = true
 	}
 	t.byNode = t.addRows(names)
 	var keptFrom model.Time
 	for j := range jobs {
-		keptFrom = max(keptFrom, t.keptFrom(j, t.runsRemovedUntil(j, &catalog.RunQuery{})))
+		keptFrom = max(keptFrom, t.keptFrom(j, t.state.runsRemovedUntil(j, &catalog.RunQuery{})))
 	}
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].KeptFrom = keptFrom
@@ -189,18 +189,18 @@ func (t *timeline) addItems() {
 	case t.Group == "node":
 		t.addByNode()
 	case t.Group == "all":
-		for it := range t.items(t.TimelineQuery.Jobs, t.Range, true) {
+		for it := range t.state.items(t.TimelineQuery.Jobs, t.Range, true) {
 			t.add(0, it)
 		}
-	case t.Group == "job" && t.Catalog().Few(len(t.jobs)):
-		t.addByJob(t.itemsOf(t.jobs, t.Range))
+	case t.Group == "job" && t.state.Catalog().Few(len(t.jobs)):
+		t.addByJob(t.state.itemsOf(t.jobs, t.Range))
 	default:
-		t.addByJob(t.items(model.Selector{Namespace: t.TimelineQuery.Jobs.Namespace}, t.Range, true))
+		t.addByJob(t.state.items(model.Selector{Namespace: t.TimelineQuery.Jobs.Namespace}, t.Range, true))
 	}
 }
 
 func (t *timeline) addArchivedItems() {
-	t.eachArchivedItem(t.TimelineQuery.Jobs, t.Range, func(it item) {
+	t.state.eachArchivedItem(t.TimelineQuery.Jobs, t.Range, func(it item) {
 		row, shown := t.byJob[it.job]
 		if !shown && (t.Group != "all" || len(t.answer.Rows) == 0) {
 			return
@@ -224,7 +224,7 @@ func (t *timeline) addByJob(items iter.Seq[item]) {
 // fetch many of them at the same time.
 func (t *timeline) addByNode() {
 	batch := make([]item, 0, nodeBatch)
-	for it := range t.items(t.TimelineQuery.Jobs, t.Range, false) {
+	for it := range t.state.items(t.TimelineQuery.Jobs, t.Range, false) {
 		if batch = append(batch, it); len(batch) == nodeBatch {
 			t.addBatchByNode(batch)
 			batch = batch[:0]
@@ -264,7 +264,7 @@ func (t *timeline) listItems() {
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].Bins = nil
 	}
-	t.kept = t.loadItems(t.kept)
+	t.kept = t.state.loadItems(t.kept)
 	slices.SortStableFunc(t.kept, func(a, b placed) int {
 		return cmp.Or(a.row-b.row, cmp.Compare(a.due, b.due), catalog.CompareKeys(a.jobKey(), b.jobKey()))
 	})
@@ -274,11 +274,11 @@ func (t *timeline) listItems() {
 		State: make([]string, n), Reason: make([]string, n), Run: make([]string, n), Count: make([]int, n),
 	}
 	for i, p := range t.kept {
-		c := t.show(p.record())
+		c := t.state.show(p.record())
 		out.Row[i], out.Job[i], out.Count[i] = p.row, fullName(p.jobKey()), c.Count
 		out.Due[i], out.Start[i], out.End[i] = int64(c.Due/1e6), int64(c.StartedAt/1e6), int64(c.EndedAt/1e6)
 		out.State[i], out.Reason[i], out.Run[i] = c.State, c.Reason, c.RunID
-		if run := cmp.Or(p.record().run, t.Run(c.RunID)); run != nil && run.For != 0 {
+		if run := cmp.Or(p.record().run, t.state.Run(c.RunID)); run != nil && run.For != 0 {
 			if out.For == nil {
 				out.For = make([]int64, n)
 			}

@@ -19,7 +19,7 @@ func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	table := timetable(version, cronspec.Unbounded)
 	if len(version.Spec().After) > 0 { // only the ledger knows a follower's times
 		named := model.Range{From: cmd.Time, To: max(dayEnd, cmd.Time.Add(model.LateAfter))}
-		s = s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(cmd.Job), Range: named}, maxNested).State
+		s = s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(cmd.Job), Range: named}, maxNested).state
 	}
 	if dayEnd != 0 {
 		times := s.runTimesIn(cmd.Job, table, model.Range{From: cmd.Time, To: dayEnd})

@@ -31,7 +31,7 @@ const maxWaits = 5
 func (e *explanation) waits(r *model.Run) {
 	var approvals, others []*model.Shard
 	task := ""
-	for s := range e.Shards(r.ID) {
+	for s := range e.state.Shards(r.ID) {
 		switch {
 		case s.Wait == nil || s.Task == task:
 			continue
@@ -47,7 +47,7 @@ func (e *explanation) waits(r *model.Run) {
 	}
 	all := slices.Concat(approvals, others)
 	for _, s := range all[:min(len(all), maxWaits)] {
-		cause := e.WaitCause(s)
+		cause := e.state.WaitCause(s)
 		cause.Text = s.Name() + ": " + cause.Text
 		e.because(cause)
 		if s.Wait.Is(model.WaitPoll) {
@@ -78,8 +78,8 @@ func BudgetCause(v *fsm.View, r *model.Run, rt *model.RunTask) *model.Cause {
 
 // shardBudget explains the first task of a run that waits for the shard budget.
 func (e *explanation) shardBudget(r *model.Run) {
-	for rt := range e.Tasks(r.ID) {
-		if cause := BudgetCause(e.View, r, rt); cause != nil && !e.showsWaitingCall(rt) {
+	for rt := range e.state.Tasks(r.ID) {
+		if cause := BudgetCause(e.state.View, r, rt); cause != nil && !e.showsWaitingCall(rt) {
 			cause.Text = rt.Name + ": " + cause.Text
 			e.causeLine(e.text("Blocked"), cause)
 			return
@@ -90,7 +90,7 @@ func (e *explanation) shardBudget(r *model.Run) {
 // showsWaitingCall reports whether the shard that waits lists for a task is a call that has not been made. Its cause
 // already names the budget.
 func (e *explanation) showsWaitingCall(rt *model.RunTask) bool {
-	for s := range e.ShardsOfTask(rt.RunID, rt.Name) {
+	for s := range e.state.ShardsOfTask(rt.RunID, rt.Name) {
 		if s.Wait != nil {
 			return s.Wait.Is(model.WaitChild) && !s.Wait.HasChild() && !rt.Throttled()
 		}
@@ -111,20 +111,20 @@ func (e *explanation) otherRun(cause *model.Cause) {
 
 // pausedCall explains the pause of a job if a shard waits to resume a run of that job.
 func (e *explanation) pausedCall(s *model.Shard) {
-	if !e.CallWaitsForResume(s) {
+	if !e.state.CallWaitsForResume(s) {
 		return
 	}
 	key := model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job}
-	chain := e.about(e.Catalog().Job(key))
-	chain.paused(e.Job(key))
+	chain := e.about(e.state.Catalog().Job(key))
+	chain.paused(e.state.Job(key))
 	e.include(chain, "  ")
 	e.suggestion = cmp.Or(e.suggestion, chain.suggestion)
 }
 
 // skippedTasks lists the first tasks of a run that a condition or an exit code has skipped.
 func (e *explanation) skippedTasks(r *model.Run) {
-	spec, listed := e.Spec(r), 0
-	for rt := range e.Tasks(r.ID) {
+	spec, listed := e.state.Spec(r), 0
+	for rt := range e.state.Tasks(r.ID) {
 		if rt.State != model.TaskSkipped || spec == nil || rt.Reason == "" {
 			continue
 		}
@@ -141,10 +141,10 @@ func (e *explanation) skippedTasks(r *model.Run) {
 // delayedRuns mentions the runs of the job that were requested for a later time.
 func (e *explanation) delayedRuns() {
 	count := 0
-	for range e.DelayedRuns(e.job.Key) {
+	for range e.state.DelayedRuns(e.job.Key) {
 		count++
 	}
-	switch next := fsm.First(e.DelayedRuns(e.job.Key)); {
+	switch next := fsm.First(e.state.DelayedRuns(e.job.Key)); {
 	case count == 1 && next.ID != e.answer.RunID:
 		e.detail("Run %s is delayed until %s.", next.ID, e.when(next.WakeAt))
 	case count > 1:
@@ -154,15 +154,15 @@ func (e *explanation) delayedRuns() {
 
 // heldTasks names the first task of an active run that waits for a renewed approval, and the first that can no longer run.
 func (e *explanation) heldTasks(r *model.Run) {
-	spec := e.Spec(r)
+	spec := e.state.Spec(r)
 	if spec == nil || r.Stopping() {
 		return
 	}
-	waits := NewTaskWaits(e.View, r, spec)
+	waits := NewTaskWaits(e.state.View, r, spec)
 	var namedApproval, namedBlocker bool
 	for i := range spec.Tasks {
 		task := &spec.Tasks[i]
-		if rt := e.Task(r.ID, task.Name); rt == nil || rt.State != model.TaskWaiting {
+		if rt := e.state.Task(r.ID, task.Name); rt == nil || rt.State != model.TaskWaiting {
 			continue
 		}
 		if approval := waits.approval(task); approval != "" && !namedApproval {

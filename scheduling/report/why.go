@@ -52,7 +52,7 @@ const (
 // explanation is an answer that is being written. Its lines are what happened and why; details and the suggestion
 // come behind all of them.
 type explanation struct {
-	*State
+	state  *State
 	answer api.Why
 	job    *catalog.Job
 	// zone is the one that the job names, or nil; asker is that of who asks.
@@ -71,7 +71,7 @@ type explanation struct {
 
 func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
 	return &explanation{
-		State: s, answer: api.Why{Job: j.Key}, job: j, zone: s.ZoneOf(j), asker: asker,
+		state: s, answer: api.Why{Job: j.Key}, job: j, zone: s.ZoneOf(j), asker: asker,
 		locale: translation.LocaleOf(s.Language), localized: map[*model.Cause]bool{},
 	}
 }
@@ -100,7 +100,7 @@ func (s *State) ZoneOf(j *catalog.Job) *time.Location {
 
 // about returns an explanation of another link of the chain.
 func (e *explanation) about(j *catalog.Job) *explanation {
-	next := e.explanationOf(j, e.asker)
+	next := e.state.explanationOf(j, e.asker)
 	next.depth, next.localized = e.depth+1, e.localized
 	return next
 }
@@ -227,9 +227,9 @@ func (e *explanation) finish() api.Why {
 
 // leaderless begins with that there is no leader, if so.
 func (e *explanation) leaderless() {
-	if since := e.NoLeaderSince; since != 0 {
+	if since := e.state.NoLeaderSince; since != 0 {
 		e.causeLine(e.text(`No runs can start, and running tasks are killed after their stop_after unless they have on_node_loss = "wait"`),
-			e.describeCause(model.Cause{Kind: model.CauseNoLeader, From: since}, "this node has had no leader since %s (%s)", since.Seconds(), translation.Lasted(since, e.Now)))
+			e.describeCause(model.Cause{Kind: model.CauseNoLeader, From: since}, "this node has had no leader since %s (%s)", since.Seconds(), translation.Lasted(since, e.state.Now)))
 		e.suggest("To see which nodes are unreachable: rota health")
 	}
 }
@@ -237,7 +237,7 @@ func (e *explanation) leaderless() {
 // receivers adds the job's latest notification that could not be delivered, if it is of that time or later.
 func (e *explanation) receivers(since model.Time) {
 	var last *model.Notification
-	for n := range e.Notifications(0) {
+	for n := range e.state.Notifications(0) {
 		if n.JobKey() == e.job.Key && n.LastError != "" && (n.Status == model.NotificationPending || n.OccurredAt >= since) {
 			last = n
 		}

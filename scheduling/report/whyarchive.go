@@ -11,8 +11,8 @@ import (
 // loadFiresAround adds the archived outcomes of a range to the explanation's state, with the nearest one on each side and
 // the skipped ones in between.
 func (e *explanation) loadFiresAround(r model.Range) {
-	reader, jobs := e.archived(), []model.JobKey{e.job.Key}
-	if reader == nil || max(firesLeftUntil(e.job), e.losses().RestoredAt) == 0 {
+	reader, jobs := e.state.archived(), []model.JobKey{e.job.Key}
+	if reader == nil || max(firesLeftUntil(e.job), e.state.losses().RestoredAt) == 0 {
 		return
 	}
 	isSkipped := func(entry *archive.Entry) bool { return entry.Class().Outcome() == model.OutcomeSkipped }
@@ -23,7 +23,7 @@ func (e *explanation) loadFiresAround(r model.Range) {
 	})
 	// A scan begins with the newest outcome, so the later ones are searched in periods that grow.
 	var later []archive.Entry
-	for from, period := r.To, model.Day/24; from <= e.Now && len(later) <= maxAdjacent; from, period = from.Add(period), 2*period {
+	for from, period := r.To, model.Day/24; from <= e.state.Now && len(later) <= maxAdjacent; from, period = from.Add(period), 2*period {
 		found := len(later)
 		reader.ScanFires(jobs, model.Range{From: from, To: from.Add(period)}, func(entry *archive.Entry) bool {
 			later = append(later, entry.Clone())
@@ -35,22 +35,22 @@ func (e *explanation) loadFiresAround(r model.Range) {
 			break
 		}
 	}
-	e.State = e.withRecords(reader.Load(append(entries, later[:min(len(later), maxAdjacent+1)]...), false))
+	e.state = e.state.withRecords(reader.Load(append(entries, later[:min(len(later), maxAdjacent+1)]...), false))
 }
 
 // archivedRunIn adds the newest archived run that was due or requested in a range to the explanation's state, and returns
 // it. It returns nil if there is none.
 func (e *explanation) archivedRunIn(r model.Range) *model.Run {
-	if e.archived() == nil {
+	if e.state.archived() == nil {
 		return nil
 	}
 	var id string
-	e.archived().ScanRuns([]model.JobKey{e.job.Key}, r, model.Range{}, nil, func(entry *archive.Entry) bool {
+	e.state.archived().ScanRuns([]model.JobKey{e.job.Key}, r, model.Range{}, nil, func(entry *archive.Entry) bool {
 		id = entry.RunID
 		return false
 	})
-	e.State = e.WithRun(id)
-	return e.Run(id)
+	e.state = e.state.WithRun(id)
+	return e.state.Run(id)
 }
 
 // suggestNewRun is suggestRetry for an archived run.
@@ -59,5 +59,5 @@ func (e *explanation) suggestNewRun(r *model.Run) {
 		e.suggestForTime(t)
 		return
 	}
-	e.suggest("%sThe run is archived, and cannot be retried. To do its work again: %s", e.outputHint(r), e.RepeatCommand(r))
+	e.suggest("%sThe run is archived, and cannot be retried. To do its work again: %s", e.outputHint(r), e.state.RepeatCommand(r))
 }

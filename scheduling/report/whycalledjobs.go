@@ -24,8 +24,8 @@ func (e *explanation) examineCalls(r *model.Run) (found calledJobs) {
 	runs := []*model.Run{r}
 	found.resumed = map[string]bool{r.ID: true}
 	for i := 0; i < len(runs); i++ {
-		job := e.Job(runs[i].JobKey())
-		spec := e.Version(job.Key(), job.Version).Spec()
+		job := e.state.Job(runs[i].JobKey())
+		spec := e.state.Version(job.Key(), job.Version).Spec()
 		for t := 0; t < len(spec.Tasks) && len(runs) <= maxFailedCalls; t++ {
 			if child := e.examineCall(runs[i], spec, &spec.Tasks[t], &found); child != nil {
 				runs = append(runs, child)
@@ -41,11 +41,11 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 	if t.Other == nil {
 		return nil
 	}
-	rt := e.FirstOpenCall(r.ID, t.Name)
+	rt := e.state.FirstOpenCall(r.ID, t.Name)
 	if rt == nil || rt.State != model.TaskFailed && rt.State != model.TaskCancelled {
 		return nil
 	}
-	job, child := e.UpstreamJob(r.Namespace, t.Other.Job), e.Run(rt.Child)
+	job, child := e.state.UpstreamJob(r.Namespace, t.Other.Job), e.state.Run(rt.Child)
 	if job == nil || job.Deleting {
 		found.obstacle = e.text("Task %s of job %s needs job %s, which is missing or is being deleted", t.Name, r.Job, t.Other.Job)
 		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
@@ -69,9 +69,9 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 func (e *explanation) checkCall(r *model.Run, spec *model.JobSpec, t *model.Task, child *model.Run, found *calledJobs) {
 	var notResumed error
 	if child != nil && found.resumed[r.ID] {
-		found.resumed[child.ID], notResumed = e.CheckCallUpdate(r, t, e.Now)
+		found.resumed[child.ID], notResumed = e.state.CheckCallUpdate(r, t, e.state.Now)
 	}
-	if err := cmp.Or(e.CheckWrittenCall(spec, t), notResumed); err != nil {
+	if err := cmp.Or(e.state.CheckWrittenCall(spec, t), notResumed); err != nil {
 		found.obstacle = e.text("The call of job %s would fail with the current versions: %s", t.Other.Job, e.refusalText(err))
 		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
 	}
@@ -80,7 +80,7 @@ func (e *explanation) checkCall(r *model.Run, spec *model.JobSpec, t *model.Task
 // ownCallMayFail reports whether a task has an obstacle in the run's own version. child is the run that the task has
 // called, or nil. Its parameters show what the task's expressions evaluate to.
 func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run) bool {
-	spec := e.Spec(r)
+	spec := e.state.Spec(r)
 	if spec == nil {
 		return true
 	}
@@ -88,15 +88,15 @@ func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run
 	if t == nil || t.Other == nil {
 		return false
 	}
-	job := e.UpstreamJob(r.Namespace, t.Other.Job)
-	if job == nil || job.Deleting || t.CallsJob() && e.CheckWrittenCall(spec, t) != nil {
+	job := e.state.UpstreamJob(r.Namespace, t.Other.Job)
+	if job == nil || job.Deleting || t.CallsJob() && e.state.CheckWrittenCall(spec, t) != nil {
 		return true
 	}
-	return child != nil && child.Job == job.Name && e.CheckRepeatedCall(child, e.LatestVersion(job.Key()).Spec()) != nil
+	return child != nil && child.Job == job.Name && e.state.CheckRepeatedCall(child, e.state.LatestVersion(job.Key()).Spec()) != nil
 }
 
 // needsRetry reports whether a run has ended without success, and no other run has repeated it.
 func (e *explanation) needsRetry(r *model.Run) bool {
-	successor, _ := e.SuccessorOf(r)
+	successor, _ := e.state.SuccessorOf(r)
 	return successor == "" && r.State.Ended() && r.State != model.RunSucceeded
 }

@@ -20,9 +20,9 @@ const slowDiskLag = model.Duration(time.Minute)
 // troubles returns the slow disks and repeated elections that may have delayed work from one time to another. A slow
 // disk counts if its node votes or has one of the given names.
 func (e *explanation) troubles(from, until model.Time, nodes []string) (causes []*model.Cause) {
-	s := e.Settings()
+	s := e.state.Settings()
 	for _, d := range slices.Backward(s.SlowDisks) {
-		name := e.NodeName(d.Node)
+		name := e.state.NodeName(d.Node)
 		if d.From.Add(-slowDiskLag) <= until && (d.Until == 0 || d.Until >= from) && (d.Voter || slices.Contains(nodes, name)) {
 			causes = append(causes, e.describeCause(model.Cause{Kind: causeSlowDisk, Node: name, From: d.From, Until: d.Until},
 				"the disk of node %s was slow: a write to the log took %s", name, translation.Brief(d.LogWrite)))
@@ -50,7 +50,7 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 			e.causeLine(e.text("Around that time"), cause)
 		}
 	}
-	e.detail("Current Raft timings: %s.", translation.DescribeTimings(e.locale, e.Settings()))
+	e.detail("Current Raft timings: %s.", translation.DescribeTimings(e.locale, e.state.Settings()))
 	e.suggest("To check whether the problem persists: rota health")
 }
 

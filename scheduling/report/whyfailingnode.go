@@ -11,7 +11,7 @@ func (e *explanation) failingNode(r *model.Run) {
 	if r.Failure == nil || r.Failure.Node == "" {
 		return
 	}
-	for _, s := range suspects.Find(e.View, e.Now) {
+	for _, s := range suspects.Find(e.state.View, e.state.Now) {
 		if s.Node == r.Failure.Node && r.EndedAt >= s.Since {
 			e.line("Node %s may be the cause: several jobs have failed there, and nothing has succeeded there since %s. To stop using it: rota node drain %[1]s",
 				s.Node, s.Since.Seconds())

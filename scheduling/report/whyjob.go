@@ -64,7 +64,7 @@ func (e *explanation) stillFailing(stats *model.JobStats) {
 	} else {
 		e.line("The job still counts as failing: no run for %s or later has succeeded since the last failure", stats.FailedFor.Seconds())
 	}
-	if run := e.Run(t.RunID); run != nil && run.FireTime() == 0 && e.needsRetry(run) {
+	if run := e.state.Run(t.RunID); run != nil && run.FireTime() == 0 && e.needsRetry(run) {
 		e.suggestRetry(run)
 	}
 }
@@ -90,7 +90,7 @@ func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "no longer runs")
 	e.because(e.describeCause(model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt},
 		"it was deleted%s at %s", e.by(job.DeletedBy), job.DeletedAt.Seconds()))
-	if r := fsm.First(e.ActiveRuns(job.Key())); r != nil {
+	if r := fsm.First(e.state.ActiveRuns(job.Key())); r != nil {
 		e.causeLine(e.text("The deletion is waiting for run %s", r.ID), e.heldUp(r))
 	} else if e.job.Version != nil && !job.AdHoc {
 		e.suggest("To restore the job: rota rollback %s", e.argument())
@@ -99,23 +99,23 @@ func (e *explanation) deleted(job *model.Job) {
 
 func (e *explanation) paused(job *model.Job) {
 	e.verdict(statePaused, "is paused: its scheduled times are skipped")
-	e.because(e.PauseCause(job))
+	e.because(e.state.PauseCause(job))
 	e.pauseTerms(job)
 	held := 0
-	for r := range e.ActiveRuns(job.Key()) {
-		if e.WaitsForResume(r) {
+	for r := range e.state.ActiveRuns(job.Key()) {
+		if e.state.WaitsForResume(r) {
 			held++
 		}
 	}
-	for s := range e.FollowingWaits() {
-		if s.Namespace == job.Namespace && s.Wait.Job == job.Name && e.CallWaitsForResume(s) {
+	for s := range e.state.FollowingWaits() {
+		if s.Namespace == job.Namespace && s.Wait.Job == job.Name && e.state.CallWaitsForResume(s) {
 			held++
 		}
 	}
 	if held > 0 {
 		e.line("Runs that are waiting for the resume: %d", held)
 	}
-	if p := e.BindingPause(job.Key()); p != nil {
+	if p := e.state.BindingPause(job.Key()); p != nil {
 		if p.ID == job.PauseID {
 			e.line("The pause is binding: the job cannot be resumed, run or retried")
 		} else {
@@ -124,7 +124,7 @@ func (e *explanation) paused(job *model.Job) {
 		e.suggestUnbinding(true)
 		return
 	}
-	for _, p := range e.Settings().Pauses {
+	for _, p := range e.state.Settings().Pauses {
 		if p.ID == job.PauseID {
 			e.suggest("To end the bulk pause: rota resume %s. To resume only this job: rota resume %s", p.PauseScope, e.argument())
 		}
@@ -134,7 +134,7 @@ func (e *explanation) paused(job *model.Job) {
 
 // pauseTerms adds the reason for a job's pause, and the time at which it ends.
 func (e *explanation) pauseTerms(job *model.Job) {
-	pause, resumes := e.CurrentPause(job), e.ResumesAt(job)
+	pause, resumes := e.state.CurrentPause(job), e.state.ResumesAt(job)
 	if pause.Reason != "" {
 		e.line("Reason for the pause: %s", pause.Reason)
 	}
@@ -149,7 +149,7 @@ func (e *explanation) pauseTerms(job *model.Job) {
 // suggestUnbinding names the commands that end the job's binding pauses. If needsResume is true, it adds the command
 // that resumes a job which stays paused after them.
 func (e *explanation) suggestUnbinding(needsResume bool) {
-	if commands, staysPaused := e.Unbinding(e.job.Row); needsResume && staysPaused {
+	if commands, staysPaused := e.state.Unbinding(e.job.Row); needsResume && staysPaused {
 		e.suggest("An admin can end the binding pause: %s. The job then stays paused. To resume it: rota resume %s", commands, e.argument())
 	} else {
 		e.suggest("An admin can end the pause: %s", commands)
@@ -158,13 +158,13 @@ func (e *explanation) suggestUnbinding(needsResume bool) {
 
 // explainLive explains a job that is neither paused nor deleted.
 func (e *explanation) explainLive() {
-	for r := range e.ActiveRuns(e.job.Key) {
-		if r.Overdue(e.Now) {
+	for r := range e.state.ActiveRuns(e.job.Key) {
+		if r.Overdue(e.state.Now) {
 			e.explainRun(r)
 			return
 		}
 	}
-	latest, since := e.latest(e.job, 1), model.Time(0)
+	latest, since := e.state.latest(e.job, 1), model.Time(0)
 	if len(latest) > 0 {
 		since = latest[0].due
 	}
@@ -175,15 +175,15 @@ func (e *explanation) explainLive() {
 		e.explainRun(latest[0].run)
 	case len(latest) > 0:
 		e.explainFire(e.lastTimeOf(latest[0].fire))
-	case fsm.First(e.DelayedRuns(e.job.Key)) != nil:
-		e.explainRun(fsm.First(e.DelayedRuns(e.job.Key)))
+	case fsm.First(e.state.DelayedRuns(e.job.Key)) != nil:
+		e.explainRun(fsm.First(e.state.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
-		missing := e.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Triggers: unscheduled})
+		missing := e.state.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Triggers: unscheduled})
 		e.because(e.causeOfRest(missing))
 		e.mayLackRuns(missing)
 	}
-	restored := e.restoredAt(e.job, model.Range{From: since})
+	restored := e.state.restoredAt(e.job, model.Range{From: since})
 	if since != 0 && restored != 0 {
 		e.answer.Incomplete = missingUntil(restored, since, api.IncompleteRestored)
 		e.line("A backup was restored at %s, so later runs may be missing from the history", restored.Seconds())
@@ -196,12 +196,12 @@ func (e *explanation) explainLive() {
 // lastTimeOf returns the job's newest row and its last time. If that row is a range, and the range of another schedule
 // has a later time that is already due, it returns that range and time instead.
 func (e *explanation) lastTimeOf(newest *model.Fire) (f *model.Fire, at model.Time) {
-	f, at = newest, max(newest.ScheduledAt, e.timetableOfRow(newest).Last(model.Range{From: newest.ScheduledAt, To: newest.Last() + 1}))
-	if newest.Until == 0 || at >= e.Now {
+	f, at = newest, max(newest.ScheduledAt, e.state.timetableOfRow(newest).Last(model.Range{From: newest.ScheduledAt, To: newest.Last() + 1}))
+	if newest.Until == 0 || at >= e.state.Now {
 		return f, at
 	}
-	for row := range e.rows(e.job.Key, model.Range{From: at + 1, To: e.Now + 1}) {
-		if last := e.timetableOfRow(row).Last(model.Range{From: row.ScheduledAt, To: min(row.Last(), e.Now) + 1}); last > at {
+	for row := range e.state.rows(e.job.Key, model.Range{From: at + 1, To: e.state.Now + 1}) {
+		if last := e.state.timetableOfRow(row).Last(model.Range{From: row.ScheduledAt, To: min(row.Last(), e.state.Now) + 1}); last > at {
 			f, at = row, last
 		}
 	}
@@ -211,12 +211,12 @@ func (e *explanation) lastTimeOf(newest *model.Fire) (f *model.Fire, at model.Ti
 // passedBy explains a time since the latest outcome at which a person would have expected another.
 func (e *explanation) passedBy(since model.Time) {
 	v := e.job.Version
-	r := model.Range{From: max(since, v.CreatedAt, e.Now.Add(-v.History().KeepOutcomesFor())) + 1, To: e.Now.Add(-decidedWithin)}
+	r := model.Range{From: max(since, v.CreatedAt, e.state.Now.Add(-v.History().KeepOutcomesFor())) + 1, To: e.state.Now.Add(-decidedWithin)}
 	expected := timetable(v, runInGap, cronspec.Unbounded).Last(r)
-	if before := e.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
+	if before := e.state.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
 		expected = cmp.Or(expected, timetable(before).Last(r))
 	}
-	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && fsm.First(e.rows(e.job.Key, at)) == nil {
+	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && fsm.First(e.state.rows(e.job.Key, at)) == nil {
 		e.explainNoRow(at, time.UTC)
 	}
 }
@@ -243,10 +243,10 @@ func (e *explanation) causeOfRest(missing *api.Incomplete) *model.Cause {
 // unless it has never run, or one of them is in trouble.
 func (e *explanation) upstream(since model.Time) {
 	spec := e.job.Version.Spec()
-	unmet, day := e.Awaited(spec)
+	unmet, day := e.state.Awaited(spec)
 	var chain *explanation
 	for _, name := range unmet[:min(len(unmet), maxChain)] {
-		switch j := e.Catalog().Job(model.JobKey{Namespace: e.job.Key.Namespace, Name: name}); {
+		switch j := e.state.Catalog().Job(model.JobKey{Namespace: e.job.Key.Namespace, Name: name}); {
 		case e.depth >= maxChain || chain != nil && chain.troubled():
 		case model.IsForeign(name):
 			chain = e.aboutShared(name)
@@ -283,8 +283,8 @@ func (e *explanation) troubleBefore() {
 	if e.troubled() {
 		return
 	}
-	for _, it := range e.latest(e.job, scan.LookBack) {
-		c := e.describe(it)
+	for _, it := range e.state.latest(e.job, scan.LookBack) {
+		c := e.state.describe(it)
 		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) ||
 			c.Cause == nil || it.fire != nil && model.SkipKindOf(it.fire.Reason).Routine() {
 			continue
@@ -293,7 +293,7 @@ func (e *explanation) troubleBefore() {
 			c.Due = it.run.Recency()
 		}
 		// The cause of a time that has been made up may recommend a command that is no longer needed.
-		isMadeUp := c.Count == 1 && fsm.LatestRun(e.Fire(e.job.Key, c.Due), e.Backfill(e.job.Key, c.Due)).Result == model.RunSucceeded
+		isMadeUp := c.Count == 1 && fsm.LatestRun(e.state.Fire(e.job.Key, c.Due), e.state.Backfill(e.job.Key, c.Due)).Result == model.RunSucceeded
 		if !isMadeUp && (it.fire == nil || it.fire.Healed < it.fire.Times()) {
 			e.lineWithCause(e.text("Most recent problem: %s for %s", e.word(c.State), c.Due.Seconds()), c.Cause)
 			return
@@ -303,13 +303,13 @@ func (e *explanation) troubleBefore() {
 
 // next adds when the job is due next.
 func (e *explanation) next() {
-	next, afterSpent := e.NextRun(e.job.Row, e.job.Version)
+	next, afterSpent := e.state.NextRun(e.job.Row, e.job.Version)
 	if afterSpent {
 		e.detail("Its next times were spent while cluster time was ahead; to let them run, see rota clock release.")
 	}
 	switch spec := e.job.Version.Spec(); {
-	case next > e.Now:
-		e.detail("Next due at %s, in %s.", e.when(next), translation.Lasted(e.Now, next))
+	case next > e.state.Now:
+		e.detail("Next due at %s, in %s.", e.when(next), translation.Lasted(e.state.Now, next))
 	case next == 0 && len(spec.Schedules) > 0:
 		e.detail("Its schedule (%s) will not be due again.", schedulesOf(spec))
 	}
@@ -328,7 +328,7 @@ func (e *explanation) someNodes(names []string) string {
 
 // watched adds which nodes watch the job's boot and path triggers, and where an event waits.
 func (e *explanation) watched() {
-	w := e.Watch(e.job.Key)
+	w := e.state.Watch(e.job.Key)
 	if w == nil {
 		return
 	}
@@ -338,7 +338,7 @@ func (e *explanation) watched() {
 		}
 		var nodes, lost, due []string
 		for _, m := range w.Marks {
-			n := e.Node(m.Node)
+			n := e.state.Node(m.Node)
 			if m.Trigger != t.String() || n != nil && (n.Removed() || !n.Accepts(w.Namespace)) {
 				continue
 			}
@@ -346,12 +346,12 @@ func (e *explanation) watched() {
 			case n != nil && (n.Revoked != nil || n.Gone()):
 				lost = append(lost, n.Name)
 			case m.Seen == model.SeenNothing:
-				nodes = append(nodes, e.NodeName(m.Node)+e.text(" (no matching file)"))
+				nodes = append(nodes, e.state.NodeName(m.Node)+e.text(" (no matching file)"))
 			case m.Seen != "":
-				nodes = append(nodes, e.NodeName(m.Node))
+				nodes = append(nodes, e.state.NodeName(m.Node))
 			}
 			if m.Due {
-				due = append(due, e.NodeName(m.Node))
+				due = append(due, e.state.NodeName(m.Node))
 			}
 		}
 		slices.Sort(nodes)

@@ -18,10 +18,10 @@ var explainedKinds = []string{
 
 // problems adds the job's current problems.
 func (e *explanation) problems() {
-	if e.ProblemsOf == nil {
+	if e.state.ProblemsOf == nil {
 		return
 	}
-	e.answer.Problems = e.ProblemsOf(e.job.Key)
+	e.answer.Problems = e.state.ProblemsOf(e.job.Key)
 	added := 0
 	for i := range e.answer.Problems {
 		p := &e.answer.Problems[i]

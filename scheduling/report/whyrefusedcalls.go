@@ -14,9 +14,9 @@ func (e *explanation) refusedCalls() {
 		return
 	}
 	shown := 0
-	for call := range e.RefusedCalls(e.job.Key) {
+	for call := range e.state.RefusedCalls(e.job.Key) {
 		switch {
-		case call.At < max(e.job.Row.CreatedAt, e.Now.Add(-refusalsShownFor)):
+		case call.At < max(e.job.Row.CreatedAt, e.state.Now.Add(-refusalsShownFor)):
 			return
 		case shown == maxRefusalLines:
 			e.detail("Earlier calls were refused too: rota events --kind call_refused")

@@ -12,7 +12,7 @@ import (
 // suggestRetry names the commands that show the output of a failed run and retry it. It prefers the job's current
 // version, and gives the reason if a retry would be refused.
 func (e *explanation) suggestRetry(r *model.Run) {
-	job := e.Job(r.JobKey())
+	job := e.state.Job(r.JobKey())
 	if job == nil {
 		return
 	}
@@ -20,18 +20,18 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		e.suggestNewRun(r)
 		return
 	}
-	if id := e.DoneAfterBackup(r); id != "" {
+	if id := e.state.DoneAfterBackup(r); id != "" {
 		e.line("Its work was done by run %s after the backup from which the cluster was restored", id)
 		return
 	}
-	if !r.Side && e.losses().RestoredAt > r.EndedAt && e.suggestForTime(r.FireTime()) { // a heal knows what the archive lacks
+	if !r.Side && e.state.losses().RestoredAt > r.EndedAt && e.suggestForTime(r.FireTime()) { // a heal knows what the archive lacks
 		return
 	}
 	changed := job.Version != r.Version
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}
-	e.changedDefault(r, e.Version(job.Key(), job.Version).Spec())
+	e.changedDefault(r, e.state.Version(job.Key(), job.Version).Spec())
 	var calls calledJobs
 	if e.depth == 0 || r.Caller == nil { // the explanation of a caller covers its called runs
 		calls = e.examineCalls(r)
@@ -43,7 +43,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		return
 	}
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
-	switch m := fsm.PlanResume(e.View, r, e.Now); {
+	switch m := fsm.PlanResume(e.state.View, r, e.state.Now); {
 	case m.Task != "" && refusal == "" && r.Caller == nil:
 		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe.In(e.text))
 		e.suggestChoices(output, fromTaskCommand(m), retryLatestCommand(r))
@@ -72,7 +72,7 @@ func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
 			e.line("Run %s keeps the old default of param %q, even with --update; only a new run gets the current default", r.ID, p.Name)
 			if r.Caller == nil {
 				e.detail("To request a new run: rota retry %s --latest", r.ID)
-			} else if caller := e.Run(r.UpstreamRunID); caller != nil && e.needsRetry(caller) {
+			} else if caller := e.state.Run(r.UpstreamRunID); caller != nil && e.needsRetry(caller) {
 				e.detail("To request a new call: rota retry %s --from-task %s", r.UpstreamRunID, r.Caller.Task)
 			}
 			return
@@ -97,7 +97,7 @@ func (e *explanation) suggestUpdate(r *model.Run, output, refusal string, oldVer
 // task has started no process, or if a restore has ended the run.
 func (e *explanation) outputHint(r *model.Run) string {
 	switch cause := r.Failure; {
-	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
+	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.state.Run(cause.Runs[0]) != nil:
 		return e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
 	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval), cause.Is(model.CauseRestored):
 		return ""
@@ -109,8 +109,8 @@ func (e *explanation) outputHint(r *model.Run) string {
 
 // hasOnlyWaited reports whether no task of a run has been on a node or has called a job.
 func (e *explanation) hasOnlyWaited(r *model.Run) bool {
-	for s := range e.Shards(r.ID) {
-		if s.LastAttempt().Node != "" || e.CallOf(s).Child != "" {
+	for s := range e.state.Shards(r.ID) {
+		if s.LastAttempt().Node != "" || e.state.CallOf(s).Child != "" {
 			return false
 		}
 	}
@@ -120,7 +120,7 @@ func (e *explanation) hasOnlyWaited(r *model.Run) bool {
 // retryRefusal returns why a retry with the given version of the job would be refused, or "" if it is possible.
 // Version 0 means the run's own version.
 func (e *explanation) retryRefusal(r *model.Run, version uint64) string {
-	return e.refusalText(e.CheckRetry(r, &fsm.RetryRunWithOptions{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version}))
+	return e.refusalText(e.state.CheckRetry(r, &fsm.RetryRunWithOptions{RetryRun: fsm.RetryRun{At: e.state.Now, ID: r.ID}, Version: version}))
 }
 
 // refusalText returns the message of an error without its class, or "" if err is nil.
@@ -142,7 +142,7 @@ func (e *explanation) refusalText(err error) string {
 func (e *explanation) markedTasks(r *model.Run) {
 	const maxNamed = 5
 	var names []string
-	for rt := range e.Tasks(r.ID) {
+	for rt := range e.state.Tasks(r.ID) {
 		if rt.MarkedDone != nil {
 			names = append(names, rt.Name)
 		}

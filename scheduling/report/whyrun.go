@@ -41,14 +41,14 @@ func (e *explanation) explainRun(r *model.Run) {
 	}
 	state, name := string(r.State), e.nameRun(r)
 	switch {
-	case r.State == model.RunPending && r.DueAt() > e.Now:
-		e.verdict(state, "starts in %s: %s", translation.Lasted(e.Now, r.DueAt()), name)
+	case r.State == model.RunPending && r.DueAt() > e.state.Now:
+		e.verdict(state, "starts in %s: %s", translation.Lasted(e.state.Now, r.DueAt()), name)
 		if r.Delayed() {
 			e.because(fsm.DelayCause(r))
 			e.suggest("To cancel it: rota cancel %s", r.ID)
 		}
 	case r.State == model.RunPending:
-		e.verdict(state, "has been waiting for %s: %s", translation.Lasted(r.DueAt(), e.Now), name)
+		e.verdict(state, "has been waiting for %s: %s", translation.Lasted(r.DueAt(), e.state.Now), name)
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
@@ -56,10 +56,10 @@ func (e *explanation) explainRun(r *model.Run) {
 			e.waits(r) // the condition of its first task
 		}
 		if blamesCluster(cause) {
-			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
+			e.addTroubles(e.troubles(r.DueAt(), e.state.Now, nil), nil)
 		}
 	case r.State == model.RunRunning:
-		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.ActiveFrom(), e.Now), name)
+		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.ActiveFrom(), e.state.Now), name)
 		e.progressOfRun(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
@@ -117,7 +117,7 @@ func (e *explanation) nameRun(r *model.Run) string {
 	case r.For != 0:
 		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
 	case r.Origin != "" && r.Caller == nil:
-		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(r.Trigger), e.NodeName(r.Origin), e.when(r.CreatedAt))
+		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(r.Trigger), e.state.NodeName(r.Origin), e.when(r.CreatedAt))
 	case r.Caller != nil:
 		return e.text("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
 	case r.UpstreamRunID != "":
@@ -138,21 +138,21 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if cause := e.causeOnLostNode(r); cause != nil {
 		return cause
 	}
-	if cause := e.BindingPauseCause(r); cause != nil {
+	if cause := e.state.BindingPauseCause(r); cause != nil {
 		e.suggestUnbinding(r.Held)
 		return cause
 	}
 	if r.Held {
 		e.suggest("To start it: rota resume %s", e.argument())
-		return e.PauseCause(e.Job(r.JobKey())) // the pause that is stored in the run may have ended
+		return e.state.PauseCause(e.state.Job(r.JobKey())) // the pause that is stored in the run may have ended
 	}
-	if r.NotBefore > e.Now {
+	if r.NotBefore > e.state.Now {
 		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
-	if other := fsm.First(e.Blockers(r)); other != nil {
-		return e.InTheWay(other)
+	if other := fsm.First(e.state.Blockers(r)); other != nil {
+		return e.state.InTheWay(other)
 	}
-	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {
+	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.state.RunActive(id) }) {
 		return cmp.Or(e.heldUp(r), noted)
 	}
 	return r.Cause
@@ -161,18 +161,18 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 // causeOnLostNode returns the cause for a run that is assigned to an unreachable node, or nil. Unlike the leader's note,
 // it says how long the run waits for the node.
 func (e *explanation) causeOnLostNode(r *model.Run) *model.Cause {
-	if e.Waiting == nil {
+	if e.state.Waiting == nil {
 		return nil
 	}
-	for s := range e.Shards(r.ID) {
+	for s := range e.state.Shards(r.ID) {
 		if !s.State.Held() {
 			continue
 		}
-		wait := e.Waiting(s)
+		wait := e.state.Waiting(s)
 		if wait == "" {
 			continue
 		}
-		node := e.NodeName(s.Current.Node)
+		node := e.state.NodeName(s.Current.Node)
 		if noted := r.Cause; noted != nil && noted.Node == node && !noted.Is(model.CauseNodeLost) {
 			cause := *noted // the leader knows more about the node, for example that its disk is full
 			cause.Text += "; " + wait
@@ -198,17 +198,17 @@ func (e *explanation) heldUp(r *model.Run) *model.Cause {
 // blockedShard explains the first shard of a run that makes no progress, or returns nil.
 func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 	asked := 0
-	for s := range e.Shards(r.ID) {
+	for s := range e.state.Shards(r.ID) {
 		if s.State.Ended() || s.Wait != nil { // see waits
 			continue
 		}
-		if s.NotBefore > e.Now && len(s.Past) > 0 {
+		if s.NotBefore > e.state.Now && len(s.Past) > 0 {
 			return e.causef(causeRetry, "%s failed (%s) and will be retried at %s", e.shardName(s), e.whyEnded(&s.Past[len(s.Past)-1]), s.NotBefore.Seconds())
 		}
-		if asked++; asked > maxShards || e.Waiting == nil {
+		if asked++; asked > maxShards || e.state.Waiting == nil {
 			break
 		}
-		if why := e.Waiting(s); why != "" {
+		if why := e.state.Waiting(s); why != "" {
 			return &model.Cause{Kind: causeWaiting, Text: s.Name() + ": " + why}
 		}
 	}
@@ -225,11 +225,11 @@ func (e *explanation) blocker(cause *model.Cause) {
 // followCause adds the indented explanation of the first run that a cause names. It returns that run with its
 // explanation, or nil if it adds nothing.
 func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation) {
-	if cause == nil || len(cause.Runs) == 0 || e.depth > 0 || e.Run(cause.Runs[0]) == nil {
+	if cause == nil || len(cause.Runs) == 0 || e.depth > 0 || e.state.Run(cause.Runs[0]) == nil {
 		return nil, nil
 	}
-	r := e.Run(cause.Runs[0])
-	chain := e.about(e.Catalog().Job(r.JobKey()))
+	r := e.state.Run(cause.Runs[0])
+	chain := e.about(e.state.Catalog().Job(r.JobKey()))
 	chain.explainRun(r)
 	e.include(chain, "  ")
 	return r, chain
@@ -237,7 +237,7 @@ func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation)
 
 // failure explains a run that has ended without doing the regular work.
 func (e *explanation) failure(r *model.Run) {
-	s := e.Culprit(r)
+	s := e.state.Culprit(r)
 	switch {
 	case r.Idle:
 		e.line("All its tasks were skipped, so it starts no follower and does not show that a failure is fixed")
@@ -252,10 +252,10 @@ func (e *explanation) failure(r *model.Run) {
 	case r.Reason != "":
 		e.line("Cause: %s", r.Reason)
 	}
-	successor, did := e.SuccessorOf(r)
+	successor, did := e.state.SuccessorOf(r)
 	if successor != "" && r.State != model.RunSucceeded {
 		e.line("It has been repeated by run %s, which %s", successor, e.word(did))
-		if e.Run(successor) != nil {
+		if e.state.Run(successor) != nil {
 			e.suggest("To see that run: rota status %s", successor)
 		}
 	}
@@ -271,7 +271,7 @@ func (e *explanation) failure(r *model.Run) {
 // failedRun adds the history and the next step for a failed run. s is the shard that caused the failure, or nil.
 func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) {
 	e.failingNode(r)
-	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
+	stats, v := e.job.Stats, e.state.Version(r.JobKey(), r.Version)
 	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
 		e.causeLine(e.text("Changed"), e.applied(v, e.text(", after the last success")))
 		e.suggest("To see the changes: rota diff %s", e.argument())
@@ -304,14 +304,14 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 		return nil
 	}
 	var usual []model.Time
-	for _, it := range e.latest(e.job, scan.LookBack) {
-		if c := e.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
+	for _, it := range e.state.latest(e.job, scan.LookBack) {
+		if c := e.state.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
 			usual = append(usual, c.EndedAt-c.StartedAt)
 		}
 	}
 	slices.Sort(usual)
 	stats := e.job.Stats
-	switch end := cmp.Or(r.EndedAt, e.Now); {
+	switch end := cmp.Or(r.EndedAt, e.state.Now); {
 	case r.SlowAt != 0 && end > r.SlowAt:
 		return e.causef(causeSlow, "its expected_duration is %s%s", translation.Lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
 	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
@@ -324,8 +324,8 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 
 func (e *explanation) longestTask(r *model.Run) (text string) {
 	var longest model.Time
-	for t := range e.Tasks(r.ID) {
-		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
+	for t := range e.state.Tasks(r.ID) {
+		if took := cmp.Or(t.EndedAt, e.state.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
 			longest, text = took, e.text("; task %s has taken %s", t.Name, translation.Lasted(0, took))
 		}
 	}
@@ -363,7 +363,7 @@ func lackedANode(cause *model.Cause) bool {
 // places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
 func (e *explanation) places(r *model.Run) {
 	var open, done []*model.Shard
-	for s := range e.Shards(r.ID) {
+	for s := range e.state.Shards(r.ID) {
 		plain := s.State == model.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
 		switch {
 		case s.LastAttempt().Node == "", s.Opener && !slices.ContainsFunc(s.Past, func(a model.Attempt) bool { return model.IsFailure(a.Outcome) }):
@@ -375,12 +375,12 @@ func (e *explanation) places(r *model.Run) {
 	}
 	for _, s := range append(open, done...)[:min(len(open)+len(done), maxPlaces)] {
 		a := s.LastAttempt()
-		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.Now {
+		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.state.Now {
 			before := &s.Past[n-1]
-			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.NodeName(before.Node), before.EndedAt.Seconds(), e.word(before.Outcome), e.whyEnded(before))
+			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.state.NodeName(before.Node), before.EndedAt.Seconds(), e.word(before.Outcome), e.whyEnded(before))
 		}
 		if a.OutputError != "" {
-			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.NodeName(a.Node), a.OutputError)
+			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.state.NodeName(a.Node), a.OutputError)
 		}
 		if a.Call != nil && a.Note != "" { // the handler may still be running
 			e.line("%s: %s", e.shardName(s), a.Note)
@@ -392,7 +392,7 @@ func (e *explanation) places(r *model.Run) {
 // place adds why the last attempt of a shard is on its node.
 func (e *explanation) place(s *model.Shard) {
 	a := s.LastAttempt()
-	switch node := e.NodeName(a.Node); {
+	switch node := e.state.NodeName(a.Node); {
 	case s.NodeID != a.Node || s.InWorkspace:
 		e.placementDetails = append(e.placementDetails, len(e.details))
 		e.detail("The node for %s is %s, %s.", e.shardName(s), node, a.Placed)

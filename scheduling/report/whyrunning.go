@@ -25,15 +25,15 @@ type Observation struct {
 
 // running describes what the running attempts of a run are printing.
 func (e *explanation) running(r *model.Run) {
-	spec := e.Spec(r)
+	spec := e.state.Spec(r)
 	if spec != nil && len(spec.Apps()) > 0 {
 		e.calls(r)
 	}
-	if e.Observe == nil || spec == nil {
+	if e.state.Observe == nil || spec == nil {
 		return
 	}
 	shards, tasks, total := e.observedShards(r, spec)
-	for i, o := range e.Observe(shards) {
+	for i, o := range e.state.Observe(shards) {
 		e.observation(shards[i], tasks[shards[i].Task], &o)
 	}
 	if total > len(shards) && e.depth == 0 {
@@ -43,14 +43,14 @@ func (e *explanation) running(r *model.Run) {
 
 // failedShard describes the first failure in a run that is still running.
 func (e *explanation) failedShard(r *model.Run) {
-	s, task, _ := scan.FailedShard(e.View, r)
+	s, task, _ := scan.FailedShard(e.state.View, r)
 	if s == nil {
 		return
 	}
 	a := s.LastAttempt()
 	name, reason := e.shardName(s), s.Reason
 	if a.Node != "" {
-		name = e.text("%s on %s", name, e.NodeName(a.Node))
+		name = e.text("%s on %s", name, e.state.NodeName(a.Node))
 	}
 	if reason == "" || reason == a.WhyEnded() {
 		reason = e.whyEnded(a)
@@ -78,7 +78,7 @@ func (e *explanation) observedShards(r *model.Run, spec *model.JobSpec) (shards 
 	if e.depth > 0 {
 		chosen.Size = 1
 	}
-	for s := range e.Shards(r.ID) {
+	for s := range e.state.Shards(r.ID) {
 		switch {
 		case s.State != model.ShardRunning || s.Opener || tasks[s.Task] == nil:
 		case s.Current.WasIdle:
@@ -94,7 +94,7 @@ func (e *explanation) observedShards(r *model.Run, spec *model.JobSpec) (shards 
 }
 
 func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observation) {
-	where := e.text("%s is running on %s", e.shardName(s), e.NodeName(s.Current.Node))
+	where := e.text("%s is running on %s", e.shardName(s), e.state.NodeName(s.Current.Node))
 	if o.Err != nil {
 		e.line("%s; its output is unknown: %v", where, o.Err)
 		return
@@ -108,7 +108,7 @@ func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observati
 		e.line("%s, although it was killed: the kernel cannot end %s. Check that node for a hung disk or mount", where, o.Unkillable)
 	case task.AlertsWhenIdle() && o.Silent >= task.IdleTimeout:
 		cause := e.causef(causeSlow, "%s and has been silent for %s, which exceeds its idle_timeout of %s", where, silent, task.IdleTimeout)
-		cause.Task, cause.Node = s.Task, e.NodeName(s.Current.Node)
+		cause.Task, cause.Node = s.Task, e.state.NodeName(s.Current.Node)
 		e.causeLine(e.text("Idle"), cause)
 		e.suggest("To stop it: rota cancel %s", s.RunID)
 	case o.Printed == 0:

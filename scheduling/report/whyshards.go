@@ -48,11 +48,11 @@ func (e *explanation) omittedNodes(r *model.Run) {
 			e.line("Task %s omits %s: %s", task, key[0], reason)
 		}
 	}
-	for t := range e.Tasks(r.ID) {
+	for t := range e.state.Tasks(r.ID) {
 		if len(added) == maxOmissionLines {
 			return
 		}
-		for _, o := range needs.Omissions(e.View, r, t) {
+		for _, o := range needs.Omissions(e.state.View, r, t) {
 			add(t.Name, o.Nodes, describeOmission(e.locale, o.OmissionReason))
 		}
 		if len(t.LeftOut) > 0 {

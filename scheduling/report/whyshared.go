@@ -4,7 +4,7 @@ package report
 // whatever the reader may see.
 func (e *explanation) aboutShared(reference string) *explanation {
 	chain := e.about(e.job)
-	job := e.UpstreamJob(e.job.Key.Namespace, reference)
+	job := e.state.UpstreamJob(e.job.Key.Namespace, reference)
 	switch {
 	case job == nil || job.Deleting:
 		chain.answer.State = stateDeleted
@@ -15,7 +15,7 @@ func (e *explanation) aboutShared(reference string) *explanation {
 		chain.because(chain.causef(causeUpstream, "job %s does not run at present", reference))
 		return chain
 	}
-	for r := range e.Whole().RunsBack(job.Key()) {
+	for r := range e.state.Whole().RunsBack(job.Key()) {
 		if !r.State.Ended() || r.Side {
 			continue
 		}

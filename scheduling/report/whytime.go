@@ -49,11 +49,11 @@ func (e *explanation) around(at time.Time) model.Range {
 
 func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	e.loadFiresAround(r)
-	e.State = e.withPastTimes(catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: r}, maxTimes).State
-	for f := range e.rows(e.job.Key, r) {
-		if times, _ := e.timesOf(f, r, 1); len(times) > 0 || e.ScheduleOf(f) == nil {
+	e.state = e.state.withPastTimes(catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: r}, maxTimes).state
+	for f := range e.state.rows(e.job.Key, r) {
+		if times, _ := e.state.timesOf(f, r, 1); len(times) > 0 || e.state.ScheduleOf(f) == nil {
 			at := append(times, r.From)[0]
-			e.explainFire(cmp.Or(e.Fire(e.job.Key, at), f), at)
+			e.explainFire(cmp.Or(e.state.Fire(e.job.Key, at), f), at)
 			return
 		}
 	}
@@ -61,7 +61,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 		e.explainRun(run)
 		return
 	}
-	b := fsm.First(e.Backfills(e.job.Key, r.From))
+	b := fsm.First(e.state.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
 	if requested {
 		e.suggestForTime(b.Time) // only the first suggestion is shown
@@ -70,16 +70,16 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	if requested {
 		e.madeUp(b)
 	}
-	for _, f := range []*model.Fire{fsm.First(e.FiresBack(e.job.Key, r.From)), fsm.First(e.FiresFrom(e.job.Key, r.From))} {
+	for _, f := range []*model.Fire{fsm.First(e.state.FiresBack(e.job.Key, r.From)), fsm.First(e.state.FiresFrom(e.job.Key, r.From))} {
 		if f != nil {
-			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.stateOf(f)))
+			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.state.stateOf(f)))
 		}
 	}
 }
 
 // runIn returns the job's newest run for a time in a range, or nil.
 func (e *explanation) runIn(r model.Range) *model.Run {
-	for run := range e.RunsBack(e.job.Key) {
+	for run := range e.state.RunsBack(e.job.Key) {
 		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
 			return run
 		}
@@ -89,18 +89,18 @@ func (e *explanation) runIn(r model.Range) *model.Run {
 
 // explainFire explains one of the times of a row.
 func (e *explanation) explainFire(f *model.Fire, at model.Time) {
-	e.State = e.WithRun(f.RunID)
-	if run := e.Run(f.RunID); run != nil {
+	e.state = e.state.WithRun(f.RunID)
+	if run := e.state.Run(f.RunID); run != nil {
 		e.explainRun(run)
 		return
 	}
 	e.answer.ScheduledAt = cmp.Or(e.answer.ScheduledAt, at)
 	if f.Outcome == model.OutcomeRan {
 		e.answer.RunID = f.RunID
-		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", e.pastOf(e.stateOf(f)), e.when(at), f.RunID)
+		e.verdict(e.state.stateOf(f), "%s for %s: run %s, which is no longer kept", e.pastOf(e.state.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
 		e.lateStart(f.DueAt(), f.StartedAt, f.Cause, nil)
-		if b := e.Backfill(e.job.Key, at); b != nil {
+		if b := e.state.Backfill(e.job.Key, at); b != nil {
 			e.madeUp(b)
 		} else {
 			e.suggestForTime(at)
@@ -122,9 +122,9 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	if count > 1 {
 		e.detail("All %d scheduled times from %s to %s were skipped.", count, from.Seconds(), until.Seconds())
 	}
-	if b := e.Backfill(e.job.Key, at); b != nil {
+	if b := e.state.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
-	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
+	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.state.Now {
 		if count > 1 && count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
 			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
 		}
@@ -134,7 +134,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 
 // suggestHeal names the command that runs one of count skipped times.
 func (e *explanation) suggestHeal(f *model.Fire, at model.Time, command string, count int) {
-	plan, err := e.ToHeal(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}}, []string{f.Reason})
+	plan, err := e.state.ToHeal(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}}, []string{f.Reason})
 	undecided := err == nil && plan.Undecided > 0
 	switch {
 	case undecided && f.MayHaveRun():
@@ -156,19 +156,19 @@ const maxAdjacent = 1000
 // adjacent rows that were skipped for the same reason. It leaves out adjacent rows that are not due yet.
 func (e *explanation) skippedWith(f *model.Fire) (from, until model.Time, count int) {
 	from, until, count = f.ScheduledAt, f.Last(), f.Times()
-	counted := func(row *model.Fire) bool { return row.Until == 0 || row.Count > 0 || e.ScheduleOf(row) != nil }
+	counted := func(row *model.Fire) bool { return row.Until == 0 || row.Count > 0 || e.state.ScheduleOf(row) != nil }
 	if !counted(f) {
 		return from, until, count
 	}
-	count = e.ownTimes(f, model.Range{})
-	for _, rows := range []iter.Seq[*model.Fire]{e.FiresBack(e.job.Key, f.ScheduledAt-1), e.FiresFrom(e.job.Key, f.ScheduledAt+1)} {
+	count = e.state.ownTimes(f, model.Range{})
+	for _, rows := range []iter.Seq[*model.Fire]{e.state.FiresBack(e.job.Key, f.ScheduledAt-1), e.state.FiresFrom(e.job.Key, f.ScheduledAt+1)} {
 		read := 0
 		for row := range rows {
 			same := row.Outcome == f.Outcome && row.Reason == f.Reason && row.Healable() == f.Healable()
-			if read++; !same || !counted(row) || row.ScheduledAt > e.Now || read > maxAdjacent {
+			if read++; !same || !counted(row) || row.ScheduledAt > e.state.Now || read > maxAdjacent {
 				break
 			}
-			from, until, count = min(from, row.ScheduledAt), max(until, row.Last()), count+e.ownTimes(row, model.Range{})
+			from, until, count = min(from, row.ScheduledAt), max(until, row.Last()), count+e.state.ownTimes(row, model.Range{})
 		}
 	}
 	return from, until, count
@@ -176,12 +176,12 @@ func (e *explanation) skippedWith(f *model.Fire) (from, until model.Time, count 
 
 // ruleOfSkip adds what in the job file has turned the cause into a skip.
 func (e *explanation) ruleOfSkip(f *model.Fire) {
-	switch s := e.ScheduleOf(f); {
+	switch s := e.state.ScheduleOf(f); {
 	case s == nil:
 	case f.Cause == nil:
 		e.detail("The cause was not recorded, because some nodes were running an older version of rota.")
 	case f.Reason == model.ReasonOverlap:
-		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
+		e.detail("The schedule has overlap = %q.", e.state.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
 	case f.Reason == model.ReasonMissed && s.StartDeadline > 0:
 		e.detail("The schedule has start_deadline = %q.", s.StartDeadline.String())
 	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
@@ -210,14 +210,14 @@ func (e *explanation) madeUp(b *model.Backfill) {
 
 // blockedBackfills reports why the queued times of the job cannot start, if that is so.
 func (e *explanation) blockedBackfills() {
-	if why := e.BackfillsBlocked(e.job.Key); why != "" {
+	if why := e.state.BackfillsBlocked(e.job.Key); why != "" {
 		e.line("The backfill queue is blocked, because %s", why)
 	}
 }
 
 // explainNoRow explains times that have no row in the ledger. zone is the one in which they were asked for.
 func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
-	tenures := e.tenures(e.job)
+	tenures := e.state.tenures(e.job)
 	i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(r.From) })
 	if i < 0 {
 		e.explainNoVersion(r.From, tenures)
@@ -235,10 +235,10 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		return
 	}
 	e.answer.ScheduledAt = due
-	switch cur := fsm.First(e.Cursors(e.job.Key)); {
+	switch cur := fsm.First(e.state.Cursors(e.job.Key)); {
 	case due == 0:
 		e.explainNotDue(tenures, i, r, zone)
-	case due > e.Now:
+	case due > e.state.Now:
 		e.explainComing(timetable(tenures[i].version).At(due))
 	case cur != nil && cur.Next != 0 && cur.Next <= due:
 		e.verdict(stateDue, "was due at %s, but no leader has processed that time yet", e.when(due))
@@ -250,7 +250,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 // explainNotDue explains a range in which the version of tenures[then] has no scheduled time. A run that something else
 // has started in that range may have been removed, and a job without a schedule has no other runs.
 func (e *explanation) explainNotDue(tenures []tenure, then int, r model.Range, zone *time.Location) {
-	missing := e.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Range: r, Triggers: unscheduled})
+	missing := e.state.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Range: r, Triggers: unscheduled})
 	if missing != nil && len(tenures[then].version.Spec().Schedules) == 0 {
 		e.verdict(stateUnknown, "has no stored run for %s", e.when(r.From))
 	} else {
@@ -273,18 +273,18 @@ func (e *explanation) explainComing(due cronspec.Due) {
 	reason := due.Skip()
 	if e.job.Row != nil {
 		job := *e.job.Row
-		job.Paused = e.StillPausedAt(&job, due.Time)
-		reason = e.ReasonToSkip(&job, due.Time, reason)
+		job.Paused = e.state.StillPausedAt(&job, due.Time)
+		reason = e.state.ReasonToSkip(&job, due.Time, reason)
 	}
 	if reason == "" {
-		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), translation.Lasted(e.Now, due.Time))
+		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), translation.Lasted(e.state.Now, due.Time))
 		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Time.Seconds())
 		return
 	}
 	e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due.Time))
 	switch reason {
 	case model.ReasonPaused:
-		e.because(e.PauseCause(e.job.Row))
+		e.because(e.state.PauseCause(e.job.Row))
 	case model.ReasonShadow:
 		e.because(e.causef(model.CauseShadow, "it was applied with --shadow at %s", e.job.Row.CreatedAt.Seconds()))
 	case model.ReasonCalendar:
@@ -298,15 +298,15 @@ func (e *explanation) explainComing(due cronspec.Due) {
 
 func (e *explanation) notKept(at model.Time) {
 	e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
-	e.answer.Incomplete = e.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
-	if e.answer.Incomplete == nil && e.archived() != nil { // the job's versions of that time are gone
+	e.answer.Incomplete = e.state.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
+	if e.answer.Incomplete == nil && e.state.archived() != nil { // the job's versions of that time are gone
 		e.line("No outcome or run was recorded for that time, so the job was probably not due")
 		return
 	}
 	if sums := e.job.Sums(); sums.Covers(at) {
 		e.line("Only daily totals are kept up to %s. To see them: rota account %s", sums.Until.Seconds(), e.argument())
 	}
-	if e.archived() == nil {
+	if e.state.archived() == nil {
 		e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
 	}
 }
@@ -321,8 +321,8 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 		e.deleted(e.job.Row)
 	case e.mayHaveBeenDiscarded(at):
 		e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
-		e.answer.Incomplete = e.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
-		e.line("A backup without this job was restored at %s, so it may have existed and run before that", e.losses().RestoredAt.Seconds())
+		e.answer.Incomplete = e.state.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
+		e.line("A backup without this job was restored at %s, so it may have existed and run before that", e.state.losses().RestoredAt.Seconds())
 	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
 		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
 		e.because(e.applied(tenures[next].version, ""))
@@ -334,7 +334,7 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 
 // mayHaveBeenDiscarded reports whether the job was applied after a restore that has discarded the given time.
 func (e *explanation) mayHaveBeenDiscarded(at model.Time) bool {
-	restored := e.restoredAt(e.job, model.Range{From: at, To: at + 1})
+	restored := e.state.restoredAt(e.job, model.Range{From: at, To: at + 1})
 	return restored != 0 && createdAt(e.job) >= restored
 }
 

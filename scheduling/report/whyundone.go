@@ -40,7 +40,7 @@ func (e *explanation) troubledGroups() bool {
 }
 
 func (e *explanation) troubledGroup(t *model.Trouble) {
-	run := e.Run(t.RunID)
+	run := e.state.Run(t.RunID)
 	switch {
 	case t.Group.ID == model.OtherGroups:
 		e.line("It has failed with more than %d sets of params, and further ones are not followed separately", model.MaxTroubledGroups)
@@ -61,17 +61,17 @@ var repeatsWork = lazyregexp.New(`rota\s(heal|retry|backfill)\s`)
 
 // undoneTimes names the recent scheduled times whose work is not done, and the command that makes them up.
 func (e *explanation) undoneTimes() {
-	from := model.Earliest(e.Now.Add(-undoneFor), e.answer.ScheduledAt)
+	from := model.Earliest(e.state.Now.Add(-undoneFor), e.answer.ScheduledAt)
 	for _, t := range e.job.Stats.Troubles() {
 		from = model.Earliest(from, t.UndoneFrom)
 	}
-	q := catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: model.Range{From: from, To: e.Now + 1}, Class: model.Class.IsMishap}
-	past := e.withPastTimes(q, undone.MaxRows)
-	lacksUntil := e.firesRemovedUntil(e.job, &q)
+	q := catalog.FireQuery{Jobs: selectorOf(e.job.Key), Range: model.Range{From: from, To: e.state.Now + 1}, Class: model.Class.IsMishap}
+	past := e.state.withPastTimes(q, undone.MaxRows)
+	lacksUntil := e.state.firesRemovedUntil(e.job, &q)
 	if past.truncated {
-		lacksUntil = e.Now
+		lacksUntil = e.state.Now
 	}
-	u := undone.OfJob(past.View, e.job.Key, from, e.Now, lacksUntil)
+	u := undone.OfJob(past.state.View, e.job.Key, from, e.state.Now, lacksUntil)
 	isExplained := u.Count() == 1 && u.From == e.answer.ScheduledAt
 	if u != nil && (!isExplained || !repeatsWork().MatchString(e.suggestion)) {
 		e.notDone(u)
@@ -84,7 +84,7 @@ func (e *explanation) suggestForTime(at model.Time) bool {
 	if at == 0 || e.job.Row == nil {
 		return false
 	}
-	plan, err := e.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}})
+	plan, err := e.state.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}})
 	if err != nil || len(plan.Listed) == 0 || plan.Listed[0].State == model.UndoneMissed {
 		return false
 	}
@@ -98,7 +98,7 @@ func (e *explanation) suggestForTime(at model.Time) bool {
 
 // cancelledTime names the command that repeats a time, if its latest run was cancelled.
 func (e *explanation) cancelledTime(at model.Time) {
-	if at != 0 && e.job.Row != nil && fsm.UndoneAs(e.View, e.Fire(e.job.Key, at), e.Backfill(e.job.Key, at)) == model.UndoneCancelled {
+	if at != 0 && e.job.Row != nil && fsm.UndoneAs(e.state.View, e.state.Fire(e.job.Key, at), e.state.Backfill(e.job.Key, at)) == model.UndoneCancelled {
 		e.line("The work for %s is not done", at.Seconds())
 		e.suggestForTime(at)
 	}
@@ -143,7 +143,7 @@ func (e *explanation) notDone(u *model.Undone) {
 	}
 	plan := &MakeUps{}
 	if u.Count() <= api.MaxUndoneTimes && !u.Partial {
-		plan, _ = e.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: u.From, To: u.Until + 1}})
+		plan, _ = e.state.ToMakeUp(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: u.From, To: u.Until + 1}})
 	}
 	if plan != nil {
 		e.failedWaits(plan.Listed)
@@ -166,7 +166,7 @@ func (e *explanation) failedWaits(times []api.UndoneTime) {
 	for _, u := range times[:min(len(times), maxWaits)] {
 		cause := u.Cause
 		if cause == nil { // the latest run has left memory
-			cause = cmp.Or(e.WithPastTime(e.job.Key, u.Time).Fire(e.job.Key, u.Time), &model.Fire{}).Failure
+			cause = cmp.Or(e.state.WithPastTime(e.job.Key, u.Time).Fire(e.job.Key, u.Time), &model.Fire{}).Failure
 		}
 		if cause == nil || u.RunID == e.answer.RunID || u.LeftOut != "" {
 			continue

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/tidwall/btree"
-
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -61,8 +59,8 @@ func subjectsOfRun(v *fsm.View, run *model.Run, s *model.Shard) []subject {
 // once, and is then cancelled.
 type alarms[T comparable] struct {
 	of        map[T]*alarm[T]
-	bySubject *btree.BTreeG[interest[T]]
-	byTime    *btree.BTreeG[*alarm[T]]
+	bySubject orderedSet[interest[T]]
+	byTime    orderedSet[*alarm[T]]
 	// created counts the alarms, to give each a number.
 	created uint64
 }
@@ -81,16 +79,15 @@ type interest[T any] struct {
 }
 
 func newAlarms[T comparable]() alarms[T] {
-	options := btree.Options{NoLocks: true}
 	return alarms[T]{
 		of: map[T]*alarm[T]{},
-		bySubject: btree.NewBTreeGOptions(func(a, b interest[T]) bool {
+		bySubject: newOrderedSet(func(a, b interest[T]) bool {
 			if x, y := a.subject, b.subject; *x != *y {
 				return cmp.Or(int(x.kind-y.kind), strings.Compare(x.name, y.name), strings.Compare(x.namespace, y.namespace)) < 0
 			}
 			return a.alarm.number < b.alarm.number
-		}, options),
-		byTime: btree.NewBTreeGOptions(func(a, b *alarm[T]) bool { return a.at < b.at || a.at == b.at && a.number < b.number }, options),
+		}),
+		byTime: newOrderedSet(func(a, b *alarm[T]) bool { return a.at < b.at || a.at == b.at && a.number < b.number }),
 	}
 }
 

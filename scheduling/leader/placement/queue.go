@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/tidwall/btree"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,7 +26,7 @@ import (
 type queue struct {
 	shards map[shardKey]*waiter
 	// agenda has the shards that the round is to visit: the unexamined ones, and the next one of each lane that matters.
-	agenda *btree.BTreeG[*waiter]
+	agenda orderedSet[*waiter]
 	lanes  map[demandClass]*lane
 	alarms alarms[*waiter]
 }
@@ -51,18 +49,18 @@ type waiter struct {
 }
 
 // newOrder returns an empty set that is sorted like [fsm.View.Pending].
-func newOrder() *btree.BTreeG[*waiter] {
-	return btree.NewBTreeGOptions(func(a, b *waiter) bool {
+func newOrder() orderedSet[*waiter] {
+	return newOrderedSet(func(a, b *waiter) bool {
 		x, y := a.shard, b.shard
 		if x.Line != y.Line {
 			return x.Line < y.Line
 		}
 		return cmp.Or(strings.Compare(x.RunID, y.RunID), strings.Compare(x.Task, y.Task), x.Index-y.Index) < 0
-	}, btree.Options{NoLocks: true})
+	})
 }
 
 // after returns the first member of a set that follows w, or nil. w need not be a member.
-func after(set *btree.BTreeG[*waiter], w *waiter) (next *waiter) {
+func after(set orderedSet[*waiter], w *waiter) (next *waiter) {
 	set.Ascend(w, func(other *waiter) bool {
 		if other != w {
 			next = other
@@ -193,7 +191,7 @@ func (c *Cluster) demandOf(r *Request) demandClass {
 // lane holds the shards of one demandClass that wait for room.
 type lane struct {
 	class   demandClass
-	waiters *btree.BTreeG[*waiter]
+	waiters orderedSet[*waiter]
 	// blockedIn is the latest round in which there was no room.
 	blockedIn int
 	// searched is the position in Cluster.changes at which no node had room. Only the nodes after it can have any.

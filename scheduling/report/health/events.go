@@ -16,7 +16,7 @@ import (
 // and the current cause of a wait. It changes the events, so the caller passes copies.
 func (m *Monitor) Refresh(events []*model.Event) {
 	v := m.Store.Read()
-	r := &refresher{View: v, now: m.Clock(), undone: map[undoneKey]*model.Undone{}}
+	r := &refresher{view: v, now: m.Clock(), undone: map[undoneKey]*model.Undone{}}
 	r.waiting = sync.OnceValue(func() func(*model.Shard) string { return m.WaitingIn(v) })
 	for _, e := range events {
 		if job := v.Job(e.JobKey()); job != nil && !job.Deleting && !e.IsCondition() {
@@ -28,7 +28,7 @@ func (m *Monitor) Refresh(events []*model.Event) {
 
 // refresher refreshes the events of one message.
 type refresher struct {
-	*fsm.View
+	view    *fsm.View
 	now     model.Time
 	waiting func() func(*model.Shard) string
 	// undone holds the results for the events so far, and explained counts the waits that were examined.
@@ -44,18 +44,18 @@ type undoneKey struct {
 // refreshCause replaces the cause that the leader noted when a wait began. Other runs may be in the way by now.
 func (r *refresher) refreshCause(e *model.Event) {
 	var noted *model.Cause
-	switch run := r.Run(e.RunID); {
+	switch run := r.view.Run(e.RunID); {
 	case e.Name == model.EventMissed:
-		noted = cmp.Or(r.Fire(e.JobKey(), e.ScheduledAt), &model.Fire{}).Cause
+		noted = cmp.Or(r.view.Fire(e.JobKey(), e.ScheduledAt), &model.Fire{}).Cause
 	case e.Name != model.EventLate || run == nil:
 	case run.State == model.RunPending && r.explained < maxExplainedWaits:
 		r.explained++
-		noted = waits.CauseOfShard(r.View, run, r.Shard(run.ID, run.Gate, 0), r.waiting())
+		noted = waits.CauseOfShard(r.view, run, r.view.Shard(run.ID, run.Gate, 0), r.waiting())
 		e.Cause = model.Scope{e.Namespace}.HideHolders(cmp.Or(noted.String(), e.Cause))
 	default:
 		noted = run.Cause
 	}
-	if noted != nil && slices.ContainsFunc(noted.Runs, func(id string) bool { return !r.RunActive(id) }) {
+	if noted != nil && slices.ContainsFunc(noted.Runs, func(id string) bool { return !r.view.RunActive(id) }) {
 		e.Cause = model.WithoutHolders(e.Cause)
 	}
 }
@@ -65,14 +65,14 @@ func (r *refresher) addUndone(e *model.Event) {
 	if e.UndoneFrom != 0 && (!e.Closed || e.RunID != "") { // a closed alert without a run was dismissed
 		key := undoneKey{e.JobKey(), e.UndoneFrom}
 		if _, known := r.undone[key]; !known {
-			sums := cmp.Or(r.Catalog().Job(key.job).Sums(), &model.Sums{})
-			r.undone[key] = undone.OfJob(r.View, key.job, key.from, r.now, sums.Until)
+			sums := cmp.Or(r.view.Catalog().Job(key.job).Sums(), &model.Sums{})
+			r.undone[key] = undone.OfJob(r.view, key.job, key.from, r.now, sums.Until)
 		}
 		e.Undone = r.undone[key]
 	}
 	failed := r.failedRunOf(e)
 	switch {
-	case failed != nil && fsm.PlanResume(r.View, failed, r.now).Task != "":
+	case failed != nil && fsm.PlanResume(r.view, failed, r.now).Task != "":
 		e.Fix = "rota why " + failed.ID
 	case failed != nil:
 		e.Fix = "rota retry " + failed.ID
@@ -83,14 +83,14 @@ func (r *refresher) addUndone(e *model.Event) {
 
 // failedRunOf returns the run of a failure if only a retry can repeat it, and no other run has done so.
 func (r *refresher) failedRunOf(e *model.Event) *model.Run {
-	run := r.Run(e.RunID)
+	run := r.view.Run(e.RunID)
 	if e.Name != model.EventFailure || run == nil || run.State != model.RunFailed || run.Caller != nil {
 		return nil
 	}
-	if t := run.FireTime(); t != 0 && !run.Side && !r.Fire(run.JobKey(), t).HadParams() {
+	if t := run.FireTime(); t != 0 && !run.Side && !r.view.Fire(run.JobKey(), t).HadParams() {
 		return nil
 	}
-	if successor, _ := r.SuccessorOf(run); successor != "" {
+	if successor, _ := r.view.SuccessorOf(run); successor != "" {
 		return nil
 	}
 	return run
