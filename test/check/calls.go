@@ -44,6 +44,8 @@ func (c *Call) send(ctx context.Context, client *api.Client) error {
 		_, err = client.CancelRun(ctx, c.RunID)
 	case Retry:
 		_, err = client.RetryRun(ctx, c.RunID)
+	case Heal, Backfill:
+		err = c.sendMakeUp(ctx, client)
 	case Drain:
 		_, err = client.SetNodeStatus(ctx, c.Subject, api.NodeStatus{Status: model.NodeDraining})
 	case Ready:

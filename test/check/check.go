@@ -12,7 +12,7 @@ import (
 func Check(e Evidence) *Verdict {
 	c := &checker{
 		Evidence: e, due: map[fireKey]bool{}, wanted: map[fireKey]uint64{}, fires: map[fireKey][]model.Fire{},
-		begun: map[fireKey][]Process{}, shards: map[string][]Process{},
+		begun: map[fireKey][]Process{}, madeUp: map[fireKey][]Process{}, shards: map[string][]Process{},
 		attempts: map[string]Attempt{}, terms: map[model.JobKey]Terms{}, runs: map[string]model.Run{},
 		found: Verdict{Skipped: map[string]int{}},
 	}
@@ -31,6 +31,8 @@ func Check(e Evidence) *Verdict {
 	c.replicas()
 	c.recovery()
 	c.followers()
+	c.makeUps()
+	c.restored()
 	slices.Sort(c.found.Late)
 	return &c.found
 }
@@ -50,7 +52,9 @@ type checker struct {
 	wanted map[fireKey]uint64
 	fires  map[fireKey][]model.Fire
 	// begun and shards hold the processes in the order of their begins.
+	// begun has those of the runs that a schedule has created, and madeUp those of the runs of a heal or a backfill.
 	begun    map[fireKey][]Process
+	madeUp   map[fireKey][]Process
 	shards   map[string][]Process
 	attempts map[string]Attempt
 	terms    map[model.JobKey]Terms
@@ -82,20 +86,23 @@ func (c *checker) index() {
 			c.fires[key] = append(c.fires[key], f)
 		}
 	}
+	for _, r := range c.Runs {
+		c.runs[r.ID] = r
+	}
 	c.Processes = slices.Clone(c.Processes)
 	slices.SortStableFunc(c.Processes, func(a, b Process) int { return a.Begin.Compare(b.Begin) })
 	for _, p := range c.Processes {
 		c.shards[shardOf(p)] = append(c.shards[shardOf(p)], p)
-		if p.ScheduledAt != 0 {
-			key := keyOf(p)
+		switch key := keyOf(p); {
+		case p.ScheduledAt == 0:
+		case c.isMakeUp(p):
+			c.madeUp[key] = append(c.madeUp[key], p)
+		default:
 			c.begun[key] = append(c.begun[key], p)
 		}
 	}
 	for _, a := range c.Attempts {
 		c.attempts[attemptKey(a.Run, a.Task, a.Shard, a.Number)] = a
-	}
-	for _, r := range c.Runs {
-		c.runs[r.ID] = r
 	}
 }
 

@@ -25,6 +25,10 @@
 //   - Every acknowledged change is present at the end, and nothing of a job starts after its pause or deletion was
 //     acknowledged (history.go).
 //   - An idle job that follows other jobs has run for their successes (followers.go).
+//   - A heal or a backfill runs only the requested times, repeats no success unless it is asked to, and loses no time
+//     that it has acknowledged (makeups.go).
+//   - A restore brings back the jobs of the backup, reuses no fencing token, and by default starts no scheduled time
+//     again (restore.go).
 //   - Replicas that have applied the same log are equal (replicas.go).
 //   - After the last fault, the cluster recovers without intervention (recovery.go).
 //

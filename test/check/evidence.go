@@ -21,6 +21,8 @@ type Evidence struct {
 	// Runs and Attempts are what the replicated state says of them.
 	Runs     []model.Run
 	Attempts []Attempt
+	// Backfills are the times that the state lists as requested by a heal or a backfill.
+	Backfills []model.Backfill
 	// Processes are what the jobs' processes wrote.
 	Processes []Process
 
@@ -32,6 +34,9 @@ type Evidence struct {
 	Hashes    []Hash
 	Recovery  *Recovery
 	Followers []Follower
+	// Restore is set if the state descends from a backup. All other evidence then omits what happened between the backup
+	// and the restore.
+	Restore *Restore
 
 	// Timeline is everything that may explain a failure.
 	Timeline []Event
@@ -141,6 +146,9 @@ const (
 	Pause  Op = "pause"
 	Resume Op = "resume"
 	Run    Op = "run"
+	// Heal and Backfill request runs for past times; see [MakeUp].
+	Heal     Op = "heal"
+	Backfill Op = "backfill"
 )
 
 // The other calls.
@@ -165,6 +173,8 @@ type Call struct {
 	Mark string
 	// Wait is how long a Pause or a Delete may take to settle.
 	Wait time.Duration
+	// MakeUp describes a Heal or a Backfill.
+	MakeUp MakeUp
 
 	// RunID is the run of a Cancel or a Retry, and the answer to a Run; Version is that to an
 	// Apply.

@@ -46,7 +46,7 @@ func (c *checker) pair(shard string, a, b Process) {
 // one at a time. What may run twice may outlive its run, so it proves nothing.
 func (c *checker) exclusive() {
 	latest := map[model.JobKey][]Process{}
-	for _, p := range c.Processes {
+	for _, p := range c.withForgotten() {
 		if terms := c.termsOf(p); !terms.Alone || terms.Beside {
 			continue
 		}

@@ -37,6 +37,9 @@ const (
 	NotRecovered   = "not recovered"
 	SkippedWanted  = "skipped for a blackout that another schedule does not have"
 	SuccessLost    = "a success that a job follows made no run"
+	NotRequested   = "made up without a request"
+	MadeUpTwice    = "made up although it had run"
+	NotRestored    = "a change after the backup has survived the restore"
 )
 
 // Violation is one broken promise.
