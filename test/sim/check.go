@@ -39,7 +39,7 @@ func (c *Cluster) Check(name string, after, until time.Time, opts CheckOptions) 
 	e := check.Evidence{
 		Skew: c.Timing.Skew, Due: []check.Due{{Job: key, Instants: instants, Terms: check.Terms{Again: opts.Restarts}}},
 	}
-	c.gatherState(&e, func(job model.JobKey) bool { return job == key })
+	gatherState(&e, v, c.Record.Starts(), func(job model.JobKey) bool { return job == key })
 	for i := range e.Processes {
 		e.Processes[i].Terms = nil // as Due says
 	}
@@ -56,9 +56,8 @@ func (c *Cluster) Check(name string, after, until time.Time, opts CheckOptions) 
 	return verdict
 }
 
-// gatherState adds what the freshest replica and the processes say of some jobs.
-func (c *Cluster) gatherState(e *check.Evidence, wanted func(model.JobKey) bool) {
-	v := c.freshest().Read()
+// gatherState adds what a state and the records of processes say about some jobs.
+func gatherState(e *check.Evidence, v *fsm.View, starts []Start, wanted func(model.JobKey) bool) {
 	for job := range v.Jobs(model.JobKey{}) {
 		if job.Deleting || !wanted(job.Key()) {
 			continue
@@ -66,6 +65,9 @@ func (c *Cluster) gatherState(e *check.Evidence, wanted func(model.JobKey) bool)
 		e.Jobs = append(e.Jobs, check.Job{Key: job.Key(), Mark: v.Version(job.Key(), job.Version).Spec().Description, Paused: job.Paused})
 		for f := range v.Fires(job.Key()) {
 			e.Fires = append(e.Fires, *f)
+		}
+		for b := range v.Backfills(job.Key(), 0) {
+			e.Backfills = append(e.Backfills, *b)
 		}
 	}
 	for run := range v.AllRuns("") {
@@ -81,7 +83,7 @@ func (c *Cluster) gatherState(e *check.Evidence, wanted func(model.JobKey) bool)
 			}
 		}
 	}
-	for _, s := range c.Record.Starts() {
+	for _, s := range starts {
 		if wanted(jobNamed(s.Job)) {
 			e.Processes = append(e.Processes, s.process())
 		}

@@ -18,9 +18,9 @@ const brokenWait = "a wait or a workspace was not honored"
 
 // checkWaits compares the runs of jobs that wait with the processes that were recorded. skew is how far cluster time
 // may be off.
-func (c *Cluster) checkWaits(skew time.Duration) (found []check.Violation) {
-	v, starts := c.freshest().Read(), map[string][]Start{}
-	for _, s := range c.Record.Starts() {
+func checkWaits(v *fsm.View, all []Start, skew time.Duration) (found []check.Violation) {
+	starts := map[string][]Start{}
+	for _, s := range all {
 		starts[s.Ref.RunID] = append(starts[s.Ref.RunID], s)
 	}
 	for _, job := range []string{pipelineJob, callee} {

@@ -54,6 +54,11 @@ type Options struct {
 	Distances Distances
 	// SlowTimings names the nodes that use longer Raft timings than the others.
 	SlowTimings []string
+	// SnapshotAfter is the number of entries after which a snapshot is due, and TrailingLogs the number that the log keeps
+	// after it. Zero means the values of production.
+	SnapshotAfter, TrailingLogs uint64
+	// HoldFormat names the servers that hold the log format at model.MinFormat, as "rota upgrade hold" does.
+	HoldFormat []string
 }
 
 // Cluster is a set of nodes in one bubble. Its methods are for the test's own
@@ -88,7 +93,7 @@ func NewCluster(t *testing.T, opts Options) *Cluster {
 	if opts.Work == nil {
 		opts.Work = func(proc.StartRequest) Outcome { return Outcome{After: 10 * time.Millisecond} }
 	}
-	c := &Cluster{Net: NewNetwork(), Record: &Recorder{}, Trace: &Trace{}, Timing: stretched(opts.Stretch), t: t, opts: opts, start: time.Now()}
+	c := &Cluster{Net: NewNetwork(), Record: &Recorder{}, Trace: newTrace(), Timing: stretched(opts.Stretch), t: t, opts: opts, start: time.Now()}
 	c.Net.spread(opts.Distances)
 	root, err := os.MkdirTemp("", "rota-sim-")
 	if err != nil {
@@ -98,13 +103,16 @@ func NewCluster(t *testing.T, opts Options) *Cluster {
 		n := &Node{
 			Name: fmt.Sprintf("n%d", i+1), IP: fmt.Sprintf("10.0.0.%d", i+1), cluster: c,
 			dir:  fmt.Sprintf("%s/n%d", root, i+1),
-			logs: raft.NewInmemStore(), snaps: raft.NewInmemSnapshotStore(),
+			logs: raft.NewInmemStore(), snaps: &snapshots{},
 		}
 		n.StepClock(opts.ClocksOff)
 		n.super = newSupervisor(n, c.Timing.StopAfter, opts.Work)
 		c.nodes = append(c.nodes, n)
 	}
 	c.addWorkers(root)
+	for _, name := range opts.HoldFormat {
+		c.node(name).holdFormat()
+	}
 	for _, n := range c.nodes[:opts.Founders] {
 		n.Start()
 	}

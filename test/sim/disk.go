@@ -91,7 +91,7 @@ func (d *disk) StoreLog(l *raft.Log) error { return d.StoreLogs([]*raft.Log{l}) 
 func (d *disk) StoreLogs(logs []*raft.Log) error {
 	return d.write(func() error {
 		if len(logs) > 0 {
-			d.host.cluster.Trace.stored(d.host.Name, logs[0].Index, logs[len(logs)-1].Index)
+			d.host.cluster.Trace.stored(d.host.Name, d.host.termAt(logs[0].Index-1), logs)
 		}
 		return d.InmemStore.StoreLogs(logs)
 	})
@@ -99,11 +99,24 @@ func (d *disk) StoreLogs(logs []*raft.Log) error {
 
 // DeleteRange implements raft.LogStore.
 func (d *disk) DeleteRange(low, high uint64) error {
-	return d.write(func() error { return d.InmemStore.DeleteRange(low, high) })
+	return d.write(func() error {
+		// Another deletion may have overtaken this one, and InmemStore computes wrong bounds for a range that it lacks.
+		first, _ := d.FirstIndex()
+		last, _ := d.LastIndex()
+		if low, high = max(low, first), min(high, last); low > high {
+			return nil
+		}
+		return d.InmemStore.DeleteRange(low, high)
+	})
 }
 
 // Set implements raft.StableStore.
 func (d *disk) Set(key, value []byte) error {
+	// The agent holds a mutex during this write, and virtual time stands still while another goroutine waits for a mutex.
+	// The write of the snapshot itself, which precedes it, takes the time for both.
+	if string(key) == "SnapshotIndex" {
+		return d.InmemStore.Set(key, value)
+	}
 	return d.write(func() error { return d.InmemStore.Set(key, value) })
 }
 

@@ -16,13 +16,22 @@
 //
 // A scene is a separate test that injects faults at chosen times. A [Schedule] is a list of steps, one per line. [Play]
 // runs a schedule, removes all faults, gives the cluster ten seconds to recover, and calls [check.Check]. It also checks
-// that every server lists each archived run once (archive.go).
+// that every server lists each archived run once (archive.go), and that the replicas equal a store that has applied the
+// whole log without any snapshot (replay.go).
 //
 // [Generate] creates a schedule from a seed. Its faults include crashes of agents and nodes, power loss, frozen agents
 // and supervisors, partitions in one or both directions, flapping and slow links, slow and hung disks, clock steps and
 // leadership transfers (faults.go). Meanwhile, simulated users apply, pause, resume, run, cancel, retry, delete and
 // drain through the API of any node (generate.go). Every second schedule also has a job that waits or has a workspace
 // (pipelines.go).
+//
+// Operators act during those faults too (operations.go). They heal and backfill, release a hold of the log format in
+// half of the schedules, and save and later restore a backup in a third. In four of five schedules, the servers take a
+// snapshot after a few entries and compact their logs, so a server that has fallen behind must install one. A fault can
+// keep any of these from happening, so the tests count each [Effect] and fail if one never occurs.
+//
+// A restore discards what happened since the backup, so such a schedule is checked twice (restore.go): up to the
+// restore, against the state that was replaced, and to its end, without the discarded processes and calls.
 //
 // A failed schedule is reduced to the steps that are needed for the failure, and is printed with each node's view of
 // the affected key. After the fix, add it to testdata/schedules. Steps have exact virtual times, but goroutine
@@ -46,4 +55,8 @@
 //
 // Between regions, the simulator models delay, jitter and TCP retransmissions, but not lost gossip packets or limited
 // bandwidth. The interval between the supervisor's last check and the exec is tested only with real processes.
+//
+// A backup is restored once, and only into its own cluster. All servers run the same program, so a hold of the log
+// format stands in for an older version. The backup that precedes a raise of the format is not written. The simulated
+// supervisor has no output, limits or idle timeout, and every program that it accepts starts.
 package sim

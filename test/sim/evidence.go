@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 )
@@ -17,18 +18,59 @@ const drift = 500 * time.Microsecond
 // it came first is open.
 const blur = 300 * time.Millisecond
 
-// evidence gathers what the checker goes by; what is due is judged up to quiet.
-func (p *player) evidence(r *check.Recovery, quiet time.Time) check.Evidence {
-	p.clients.wg.Wait()
-	e := check.Evidence{
-		Skew:  p.c.Timing.Skew + time.Duration(time.Since(p.began).Seconds()*float64(drift)),
-		Calls: p.clients.history(), Hashes: p.hashes, Recovery: r, Timeline: p.c.Trace.timeline(p.c),
+// ending is what the player has observed after the last fault.
+type ending struct {
+	recovery  *check.Recovery
+	followers []check.Follower
+	// quiet is the time up to which scheduled times are judged.
+	quiet time.Time
+}
+
+// An epoch is a state together with the processes and calls that have led to it. A restore ends an epoch, so a schedule
+// without one has a single epoch.
+type epoch struct {
+	state  *fsm.View
+	starts []Start
+	calls  []check.Call
+	// restore describes the restore with which the epoch began, or is nil.
+	restore *check.Restore
+}
+
+// judge checks the guarantees in every epoch. The counts of the verdict are those of the last one.
+func (p *player) judge(end ending) *check.Verdict {
+	base := check.Evidence{
+		Skew:     p.c.Timing.Skew + time.Duration(time.Since(p.began).Seconds()*float64(drift)),
+		Timeline: p.c.Trace.timeline(p.c),
 	}
-	p.c.gatherState(&e, func(job model.JobKey) bool { return job.Name != brief })
+	last := epoch{state: p.c.freshest().Read(), starts: p.c.Record.Starts(), calls: p.clients.history()}
+	hashes, restored := p.c.replay(p.hashes)
+	var earlier []check.Violation
+	if restored != nil {
+		var first epoch
+		first, last = p.splitEpoch(last, restored)
+		earlier = p.judgeEpoch(base, first, func(job model.JobKey) time.Time { return decidedUntil(first.state, job) }).Violations
+		for i := range end.followers { // a restore drops the successes that no follower has taken
+			end.followers[i].Since = max(end.followers[i].Since, model.At(restored.at.Add(blur)))
+		}
+	}
+	base.Hashes, base.Recovery, base.Followers = slices.Concat(p.hashes, hashes), end.recovery, end.followers
+	verdict := p.judgeEpoch(base, last, func(model.JobKey) time.Time { return end.quiet })
+	verdict.Violations = append(earlier, verdict.Violations...)
+	return verdict
+}
+
+// judgeEpoch adds an epoch to the evidence and checks it. until returns the time up to which a job's scheduled times must
+// have an outcome.
+func (p *player) judgeEpoch(e check.Evidence, ep epoch, until func(model.JobKey) time.Time) *check.Verdict {
+	e.Calls, e.Restore = ep.calls, ep.restore
+	gatherState(&e, ep.state, ep.starts, func(job model.JobKey) bool { return job.Name != brief })
 	for _, job := range e.Jobs {
-		e.Due = append(e.Due, p.due(job.Key, e.Calls, quiet)...)
+		e.Due = append(e.Due, p.due(job.Key, e.Calls, until(job.Key))...)
 	}
-	return e
+	p.c.Trace.countMakeUps(&e)
+	verdict := check.Check(e)
+	verdict.Violations = append(verdict.Violations, checkWaits(ep.state, ep.starts, e.Skew)...)
+	return verdict
 }
 
 // process is a start as the checker takes it.

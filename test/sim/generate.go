@@ -55,6 +55,7 @@ func generate(seed uint64, workers int) Schedule {
 		g.action(g.moment())
 	}
 	g.addPipeline(seed)
+	g.addOperations(seed)
 	slices.SortStableFunc(g.steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	return Schedule{Name: fmt.Sprintf("seed %d", seed), Steps: g.steps}
 }

@@ -83,7 +83,7 @@ func loseInstalledSnapshot(n, _ *Node) {
 	}
 	n.Start()
 	n.Kill()
-	n.snaps = raft.NewInmemSnapshotStore()
+	n.snaps = &snapshots{}
 }
 
 // TestTheOnlyServerLosesItsState: it must not create an empty cluster, which would look healthy.

@@ -4,14 +4,15 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// layOut sets the options that the steps "nodes", "workers", "regions" and "slow-timings" of a schedule describe. They hold from
-// the bootstrap on.
+// layOut sets the options that the steps "nodes", "workers", "regions", "slow-timings", "snapshots" and "hold-format" of a
+// schedule describe. They hold from the bootstrap on.
 func layOut(opts *Options, s Schedule) (err error) {
 	for _, step := range s.Steps {
 		switch {
@@ -25,6 +26,10 @@ func layOut(opts *Options, s Schedule) (err error) {
 			opts.Distances, err = parseDistances(step.Args)
 		case step.Verb == "slow-timings":
 			opts.SlowTimings = append(opts.SlowTimings, step.Args...)
+		case step.Verb == "snapshots":
+			_, err = fmt.Sscan(strings.Join(step.Args, " "), &opts.SnapshotAfter, &opts.TrailingLogs)
+		case step.Verb == "hold-format":
+			opts.HoldFormat = append(opts.HoldFormat, step.Args...)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", step, err)

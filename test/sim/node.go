@@ -32,7 +32,7 @@ type Node struct {
 	cluster  *Cluster
 	dir      string
 	logs     *raft.InmemStore
-	snaps    *raft.InmemSnapshotStore
+	snaps    *snapshots
 	super    *Supervisor
 	offset   atomic.Int64 // of the wall clock, in nanoseconds
 	full     atomic.Bool  // the disk has no room for the archive
@@ -80,23 +80,16 @@ func (n *Node) start() error {
 	for _, other := range c.nodes {
 		join = append(join, other.IP)
 	}
-	raftTimings := raftnode.Timings{
-		Heartbeat: 300 * time.Millisecond * f, Election: 300 * time.Millisecond * f,
-		LeaderLease: 250 * time.Millisecond * f, Commit: 300 * time.Millisecond * f,
-	}
-	if slices.Contains(c.opts.SlowTimings, n.Name) {
-		raftTimings = raftnode.Timings{
-			Heartbeat: time.Second, Election: time.Second, LeaderLease: 900 * time.Millisecond,
-			Round: raftnode.FastTimings().LeaderLease / 2, Commit: 300 * time.Millisecond,
-		}
-	}
 	var synchronised func() bool
 	if c.opts.Synchronised != nil {
 		synchronised = func() bool { return c.opts.Synchronised(n) }
 	}
+	if n.snaps.newest() != nil {
+		c.Trace.count(SnapshotLoaded)
+	}
 	n.dead = make(chan struct{})
 	d := &disk{n.logs, n, n.dead}
-	stores := raftnode.Stores{Log: d, Stable: d, Snapshots: n.snaps}
+	stores := raftnode.Stores{Log: d, Stable: d, Snapshots: snapshotDisk{n.snaps, d}}
 	seams := n.seams()
 	seams.Listen, seams.Gossip, seams.Keys = c.Net.listen, gossip, c.keys
 	seams.GossipTiming = membership.Timing{
@@ -104,8 +97,7 @@ func (n *Node) start() error {
 		PushPullInterval: 10 * time.Second * f, RejoinInterval: 5 * time.Second * f,
 	}
 	seams.Synchronised, seams.Machine, seams.Pace, seams.CompareEvery = synchronised, n.Name, f, c.opts.CompareEvery
-	seams.Stores, seams.RaftTimings, seams.StallTimeout = &stores, &raftTimings, c.opts.StallTimeout*f
-	seams.ArchiveRoom = n.checkRoom
+	seams.Stores, seams.TuneRaft, seams.ArchiveRoom = &stores, n.tuneRaft, n.checkRoom
 	a, err := agent.Start(context.Background(), config.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
 		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name], NoJobs: len(c.workers) > 0,
@@ -117,6 +109,26 @@ func (n *Node) start() error {
 	}
 	n.agent, n.store = a, a.Store()
 	return os.MkdirAll(n.raftDir(), 0o700)
+}
+
+// tuneRaft sets the timings and the snapshot thresholds of the host's Raft node.
+func (n *Node) tuneRaft(cfg *raftnode.Config) {
+	opts := &n.cluster.opts
+	f := time.Duration(opts.Stretch)
+	cfg.StallTimeout = opts.StallTimeout * f
+	cfg.Timings = &raftnode.Timings{
+		Heartbeat: 300 * time.Millisecond * f, Election: 300 * time.Millisecond * f,
+		LeaderLease: 250 * time.Millisecond * f, Commit: 300 * time.Millisecond * f,
+	}
+	if slices.Contains(opts.SlowTimings, n.Name) {
+		cfg.Timings = &raftnode.Timings{
+			Heartbeat: time.Second, Election: time.Second, LeaderLease: 900 * time.Millisecond,
+			Round: raftnode.FastTimings().LeaderLease / 2, Commit: 300 * time.Millisecond,
+		}
+	}
+	if opts.SnapshotAfter > 0 {
+		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = opts.SnapshotAfter, opts.TrailingLogs, time.Second*f
+	}
 }
 
 // raftDir is empty, because the stores are in memory. The agent only asks whether it exists.
@@ -168,7 +180,7 @@ func (n *Node) Wipe() {
 // EmptyRaft deletes the log, the vote and the snapshots, and keeps the rest of the disk. No agent may run there.
 func (n *Node) EmptyRaft() {
 	n.wiped = true
-	n.logs, n.snaps = raft.NewInmemStore(), raft.NewInmemSnapshotStore()
+	n.logs, n.snaps = raft.NewInmemStore(), &snapshots{}
 }
 
 // RemoveRaft is like EmptyRaft, but also removes the directory, as an operator does to give up a state.

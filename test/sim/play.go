@@ -39,12 +39,19 @@ type player struct {
 	specs  map[string]model.JobSpec
 	hashes []check.Hash
 	// failed are agents that gave up, and when.
-	failed map[*Node]time.Time
+	failed   map[*Node]time.Time
+	restorer restorer
 }
 
-// Play runs a schedule in the bubble that it is called in, heals everything, and
-// returns what the checker makes of it.
-func Play(t *testing.T, s Schedule) *check.Verdict {
+// Result is the result of playing a schedule.
+type Result struct {
+	check.Verdict
+	// Effects counts what the steps have brought about.
+	Effects map[Effect]int
+}
+
+// Play runs a schedule in the bubble that it is called in, ends all faults, and checks the guarantees.
+func Play(t *testing.T, s Schedule) *Result {
 	t.Helper()
 	p := &player{leaders: map[string]*Node{}, specs: map[string]model.JobSpec{}, failed: map[*Node]time.Time{}}
 	opts := Options{Capacity: 100, Work: scripted, StallTimeout: 2 * time.Second}
@@ -58,7 +65,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	p.c.Wait("the nodes that join are ready for work", time.Minute, p.c.settled)
 	p.clients = newClients(p.c)
 	defer p.clients.close()
-	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == model.Format })
+	p.c.awaitFirstFormat()
 	p.c.Apply(briefJob())
 	p.c.nextSecond(0) // so that steps can aim at instants
 	p.began = time.Now()
@@ -71,12 +78,13 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 		}
 		p.sample()
 	}
-	evidence := p.finish()
-	verdict := check.Check(evidence)
+	result := &Result{Verdict: *p.judge(p.finish())}
 	p.checkLedger()
 	p.c.checkArchives()
-	verdict.Violations = slices.Concat(verdict.Violations, p.c.checkWaits(evidence.Skew), p.c.checkWorkspacesRemoved())
-	return verdict
+	p.c.checkFormatRaised()
+	result.Violations = append(result.Violations, p.c.checkWorkspacesRemoved()...)
+	result.Effects = p.c.Trace.countedEffects()
+	return result
 }
 
 // applyProbe creates the probe job and waits until it exists, so that an early fault cannot interrupt the request.
@@ -208,8 +216,10 @@ func (p *player) sample() {
 }
 
 // finish ends every fault, gives the cluster the time that it has to recover,
-// has every job but the probe and the brief job end, and gathers the evidence.
-func (p *player) finish() check.Evidence {
+// has every job but the probe and the brief job end, and returns what it has observed meanwhile.
+func (p *player) finish() ending {
+	p.restorer.giveUp.Store(true)
+	p.c.countRaise()
 	p.tend()
 	p.heal()
 	r := &check.Recovery{
@@ -234,9 +244,8 @@ func (p *player) finish() check.Evidence {
 	p.pauseAll(func(*model.JobSpec) bool { return true })
 	r.Stuck = p.awaitEnds()
 	p.sample()
-	e := p.evidence(r, quiet)
-	e.Followers = followers
-	return e
+	p.clients.wg.Wait()
+	return ending{recovery: r, quiet: quiet, followers: followers}
 }
 
 func (p *player) heal() {
@@ -249,6 +258,7 @@ func (p *player) heal() {
 		n.super.Thaw()
 		n.slow.Store(0)
 		n.offset.Store(0)
+		p.must("release-format", n.Name)
 		if !n.Up() {
 			n.Start()
 		}

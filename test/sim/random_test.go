@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -40,7 +41,30 @@ func TestRandomSchedules(t *testing.T) { playSeeds(t, Generate, 1) }
 func TestRandomSchedulesWithWorkers(t *testing.T) { playSeeds(t, GenerateWithWorkers, 5) }
 
 func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
-	forEachSeed(t, fewer, func(t *testing.T, seed uint64) { playAndJudge(t, generate(seed)) })
+	var mu sync.Mutex
+	played, schedules := 0, map[Effect]int{}
+	t.Cleanup(func() {
+		t.Logf("of %d schedules, these numbers had each effect: %v", played, schedules)
+		for effect, within := range effectWithin {
+			if played >= within && schedules[effect] == 0 {
+				t.Errorf("none of %d schedules had the effect %q", played, effect)
+			}
+		}
+	})
+	forEachSeed(t, fewer, func(t *testing.T, seed uint64) {
+		effects := playAndJudge(t, generate(seed))
+		mu.Lock()
+		defer mu.Unlock()
+		played++
+		for effect := range effects {
+			schedules[effect]++
+		}
+	})
+}
+
+// effectWithin has, for each effect, a number of consecutive seeds among which it is practically certain to occur.
+var effectWithin = map[Effect]int{
+	SnapshotTaken: 2, SnapshotInstalled: 10, SnapshotLoaded: 10, FormatRaised: 10, Healed: 30, Backfilled: 30, Restored: 30,
 }
 
 // forEachSeed runs a parallel subtest for each seed that the environment selects. fewer divides their number.
@@ -89,12 +113,19 @@ func TestKeptSchedules(t *testing.T) {
 var shrinks atomic.Int32
 
 // playAndJudge plays a schedule and, should it break a promise, prints it, and the
-// few of its steps that it takes.
-func playAndJudge(t *testing.T, s Schedule) {
-	verdict := playIn(t, s)
-	if verdict == nil || len(verdict.Violations) == 0 {
-		return
+// few of its steps that it takes. It returns the effects of the schedule.
+func playAndJudge(t *testing.T, s Schedule) map[Effect]int {
+	result := playIn(t, s)
+	if result == nil {
+		return nil
 	}
+	if len(result.Violations) > 0 {
+		reportFailure(t, s, &result.Verdict)
+	}
+	return result.Effects
+}
+
+func reportFailure(t *testing.T, s Schedule, verdict *check.Verdict) {
 	verdict.Judge(t)
 	t.Logf("the schedule of %s; ROTA_SIM_FILE=FILE runs such a text again:\n%s", s.Name, s)
 	if shrinks.Add(1) > 3 || os.Getenv("ROTA_SIM_SHRINK") == "0" {
@@ -118,7 +149,7 @@ func playAndJudge(t *testing.T, s Schedule) {
 const hangAfter = 20 * time.Minute
 
 // playIn plays a schedule in a bubble of its own.
-func playIn(t *testing.T, s Schedule) (verdict *check.Verdict) {
+func playIn(t *testing.T, s Schedule) (verdict *Result) {
 	if os.Getenv("ROTA_SIM") == "long" { // the test suites run at idle priority, where real time says nothing
 		watchdog := time.AfterFunc(hangAfter, func() {
 			debug.SetTraceback("all")

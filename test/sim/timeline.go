@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
@@ -50,34 +49,21 @@ func (h *traceHandler) WithGroup(string) slog.Handler { return h }
 
 // timeline returns every event, the entries of the log among them.
 func (t *Trace) timeline(c *Cluster) []check.Event {
+	log := c.committed()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	list := slices.Clone(t.events)
-	stored := map[uint64][]string{}
-	first := map[uint64]time.Time{}
-	for _, w := range t.writes {
-		for i := w.first; i <= w.last; i++ {
-			if _, ok := first[i]; !ok {
-				first[i] = w.at
-			}
-			stored[i] = append(stored[i], fmt.Sprintf("%s %s", w.node, w.at.UTC().Format("05.000000")))
-		}
-	}
-	best := c.nodes[0]
-	for _, n := range c.nodes {
-		if n.store.Index() > best.store.Index() {
-			best = n
-		}
-	}
-	last, _ := best.logs.LastIndex()
-	for i := uint64(1); i <= last; i++ {
-		var entry raft.Log
-		if best.logs.GetLog(i, &entry) != nil || entry.Type != raft.LogCommand {
+	for _, entry := range log {
+		if entry.Type != raft.LogCommand {
 			continue
 		}
+		var copies []string
+		for _, w := range entry.writes {
+			copies = append(copies, fmt.Sprintf("%s %s", w.node, w.at.UTC().Format("05.000000")))
+		}
 		for _, e := range commandsOf(entry.Data) {
-			e.At = first[i]
-			e.Text = fmt.Sprintf("log %d (on disk: %s): %s", i, strings.Join(stored[i], ", "), e.Text)
+			e.At = entry.appended
+			e.Text = fmt.Sprintf("log %d (on disk: %s): %s", entry.Index, strings.Join(copies, ", "), e.Text)
 			list = append(list, e)
 		}
 	}
@@ -158,6 +144,17 @@ func other(op model.Opcode, body []byte) []check.Event {
 	case model.OpRetryRun:
 		cmd := decoded[fsm.RetryRun](body)
 		return []check.Event{{Runs: []string{cmd.ID}, Text: "retry run"}}
+	case model.OpQueueBackfills:
+		cmd := decoded[fsm.QueueBackfills](body)
+		var list []check.Event
+		for _, j := range cmd.Jobs {
+			list = append(list, check.Event{Job: j.Job, Text: fmt.Sprintf("queue %d times for a %s", len(j.Times), cmd.Trigger)})
+		}
+		return list
+	case model.OpRestoreBackup:
+		return []check.Event{{Text: "restore a backup"}}
+	case model.OpRaiseFormat:
+		return []check.Event{{Text: fmt.Sprintf("raise the format to %d", decoded[fsm.RaiseFormat](body).Format)}}
 	case model.OpRegisterNode:
 		cmd := decoded[fsm.RegisterNode](body)
 		return []check.Event{{Text: fmt.Sprintf("register %s = %.8s/%d", cmd.Node.Name, cmd.Node.ID, cmd.Node.Incarnation)}}

@@ -14,14 +14,13 @@ import (
 type Trace struct {
 	mu     sync.Mutex
 	events []check.Event
-	writes []storedRange
+	// entries holds every entry that any server has stored, including those that compaction has removed since.
+	entries map[entryID]*storedEntry
+	effects map[Effect]int
 }
 
-// storedRange says that a node had entries of the log on its disk at an instant.
-type storedRange struct {
-	at          time.Time
-	node        string
-	first, last uint64
+func newTrace() *Trace {
+	return &Trace{entries: map[entryID]*storedEntry{}, effects: map[Effect]int{}}
 }
 
 // Note adds an event that concerns everybody.
@@ -44,8 +43,9 @@ func (t *Trace) add(e check.Event) {
 	t.events = append(t.events, e)
 }
 
-func (t *Trace) stored(node string, first, last uint64) {
+// count records that an effect has occurred.
+func (t *Trace) count(e Effect) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.writes = append(t.writes, storedRange{time.Now(), node, first, last})
+	t.effects[e]++
 }

@@ -22,6 +22,14 @@ var verbs = map[string]func(p *player, args []string) error{
 	"workers":      beforeStart,
 	"regions":      beforeStart,
 	"slow-timings": beforeStart,
+	"snapshots":    beforeStart,
+	"hold-format":  beforeStart,
+
+	"release-format": onHost(func(_ *player, n *Node, _ []string) error { return n.releaseFormat() }),
+	"heal":           onPastTimes(check.Heal),
+	"backfill":       onPastTimes(check.Backfill),
+	"backup":         onHost(saveBackup),
+	"restore":        onHost(restoreBackup),
 
 	"crash": onNode(func(p *player, n *Node, _ []string) error { n.Crash(); return nil }),
 	"kill":  onNode(func(p *player, n *Node, _ []string) error { n.Kill(); return nil }),

@@ -41,7 +41,7 @@ func startAgent() (addr string, stop func()) {
 	var node *agent.Agent
 	for node == nil {
 		cfg.HTTPPort, cfg.RPCPort, cfg.GossipPort = freePorts()
-		node, err = agent.Start(ctx, cfg, agent.Seams{Logger: slog.New(slog.DiscardHandler), RaftTimings: &timings})
+		node, err = agent.Start(ctx, cfg, agent.Seams{Logger: slog.New(slog.DiscardHandler), TuneRaft: func(c *raftnode.Config) { c.Timings = &timings }})
 		// Another process may have taken a port since freePorts released it.
 		if !errors.Is(err, syscall.EADDRINUSE) || ctx.Err() != nil {
 			must(err)

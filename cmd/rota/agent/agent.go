@@ -77,11 +77,9 @@ type Seams struct {
 	Pace time.Duration
 	// CompareEvery is how often the leader has the replicas compared.
 	CompareEvery time.Duration
-	// Stores replaces raft's files; RaftTimings are then required, since there
-	// is no disk to measure.
-	Stores       *raftnode.Stores
-	RaftTimings  *raftnode.Timings
-	StallTimeout time.Duration
+	// Stores replaces Raft's files, and TuneRaft changes its timings and thresholds.
+	Stores   *raftnode.Stores
+	TuneRaft func(*raftnode.Config)
 	// Keys are those of the key file; nil: there is none. Certificate is what browsers are shown
 	// beside; nil: the cluster's own.
 	Keys        *clusterkey.Ring
@@ -225,10 +223,12 @@ func (a *Agent) startLoops() {
 	run("list of servers", func(ctx context.Context) error { return a.roster.Run(ctx, a.gossip, reconcileEvery*a.pace) })
 	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)
+	if a.seams.Stores == nil || a.hold.Format() != 0 { // a simulation sets holds only before a start
+		run("format hold", a.followHold)
+	}
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.Run)
 		run("time zones", a.refreshZones)
-		run("format hold", a.followHold)
 		run("held copies of output", a.holder.Run)
 		run("certificates", a.warnOfCertificates)
 		a.startErrorChecks(run, a.serverErrorChecks())

@@ -228,13 +228,15 @@ func (a *Agent) openRaft() error {
 	if err != nil {
 		return errors.Join(err, l.Close())
 	}
-	a.raft, err = raftnode.Open(raftnode.Config{
+	cfg := raftnode.Config{
 		ID: a.self.ID, Joined: a.identity.ClusterID() != "", DataDir: a.cfg.RaftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.raftFailed,
-		Stores: a.seams.Stores, Timings: a.seams.RaftTimings, StallTimeout: a.seams.StallTimeout,
-		AgreedTimings: a.store.RaftTimings, OnLeader: a.leaders.SetLeader,
+		Stores: a.seams.Stores, AgreedTimings: a.store.RaftTimings, OnLeader: a.leaders.SetLeader,
 		Transport: raftnode.NewTransport(a.stream, a.identity, a.log, 0),
-	})
-	if err != nil {
+	}
+	if a.seams.TuneRaft != nil {
+		a.seams.TuneRaft(&cfg)
+	}
+	if a.raft, err = raftnode.Open(cfg); err != nil {
 		return err
 	}
 	return a.identity.Open(a.raft)
