@@ -5,9 +5,10 @@
 // network (package memnet for gossip, and this package's Network for streams), Raft's stores, the wall clocks, and the
 // supervisor with its processes.
 //
-// The simulated supervisor follows the rules of the real one. It refuses a repeated or expired start, keeps results
-// until they are forgotten, kills attempts at stop_after, and outlives its agent. It can be frozen independently of its
-// agent, and it loses unsynced data when its machine loses power (frozen.go).
+// The simulated supervisor refuses a repeated or expired start, keeps results until they are forgotten, kills attempts
+// at stop_after, and outlives its agent. It can be frozen independently of its agent, and it loses unsynced data when
+// its machine loses power (frozen.go). TestSupervisorContract runs one set of rules against it and against the real
+// supervisor with real processes. When the executor comes to rely on another rule, add it to contractrules_test.go.
 //
 // The [Recorder] records the true time of every process start. Package check verifies the guarantees against those
 // records instead of trusting the scheduler.

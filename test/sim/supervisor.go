@@ -29,7 +29,7 @@ type Workload func(req proc.StartRequest) Outcome
 
 // Supervisor stands for a node's supervisor and what it started. It outlives the
 // node's agents, each of which has a [Session] with it. All methods may be called
-// concurrently.
+// concurrently. TestSupervisorContract checks that it follows the rules of the real one.
 type Supervisor struct {
 	node      string
 	mono      func() int64
@@ -45,6 +45,7 @@ type Supervisor struct {
 	contact int64
 	session *Session
 	frozen  bool
+	closed  bool     // the agent has called Close
 	broken  error    // see Break
 	late    []func() // what it would have done meanwhile
 }
@@ -54,9 +55,11 @@ type process struct {
 	req    proc.StartRequest
 	out    Outcome
 	// timer is the process's own end, fence the lapse of its contact; dying, the
-	// end after it was told to die.
-	timer, fence, dying *time.Timer
-	entry               *Start
+	// end after it was told to die; timeout, the end of the time that its request allows.
+	timer, fence, dying, timeout *time.Timer
+	entry                        *Start
+	// delivered is closed once the agent was given the result.
+	delivered chan struct{}
 	// gone: it has ended, and the supervisor may not know yet.
 	gone bool
 	// changed is when the supervisor last wrote about it.
@@ -92,7 +95,7 @@ func (s *Supervisor) Open(onEnd func(proc.Result)) *Session {
 	session := &Session{Supervisor: s, onEnd: onEnd, dead: make(chan struct{})}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.session = session
+	s.session, s.closed = session, false // the service starts a new supervisor after a stop
 	return session
 }
 
@@ -136,14 +139,10 @@ func (s *Session) Start(ctx context.Context, req proc.StartRequest) error {
 	if s.session != s {
 		return errDead
 	}
-	if s.procs[req.ID] != nil {
-		s.trace.attempt(s.node, req.ID, "start refused: known already")
-		return proc.ErrRepeated
-	}
 	now := s.mono()
-	if req.Expiry != 0 && now >= req.Expiry {
-		s.trace.attempt(s.node, req.ID, "start refused: expired %s ago", time.Duration(now-req.Expiry))
-		return proc.ErrExpired
+	if err := s.admit(req, now); err != nil {
+		s.trace.attempt(s.node, req.ID, "start refused: %v", err)
+		return err
 	}
 	if err := cmp.Or(s.broken, out.Refusal); err != nil {
 		return fmt.Errorf("start %s: %w", req.ID, err)
@@ -152,26 +151,55 @@ func (s *Session) Start(ctx context.Context, req proc.StartRequest) error {
 	return nil
 }
 
+// admit returns the reason to refuse a start, or nil. The caller holds the lock.
+func (s *Supervisor) admit(req proc.StartRequest, now int64) error {
+	if len(req.Argv) == 0 {
+		return proc.ErrInvalid
+	}
+	if req.Expiry != 0 && now >= req.Expiry {
+		return fmt.Errorf("%w %s ago", proc.ErrExpired, time.Duration(now-req.Expiry))
+	}
+	s.renew(req.ContactBase)
+	if req.ContactBase != 0 && now >= req.ContactBase+int64(cmp.Or(req.StopAfter, s.stopAfter)) {
+		return fmt.Errorf("%w: its contact has lapsed", proc.ErrExpired)
+	}
+	return s.checkNew(req.ID)
+}
+
+// checkNew returns the reason why no record with this ID can be added, or nil. The caller holds the lock.
+func (s *Supervisor) checkNew(id string) error {
+	switch {
+	case s.closed:
+		return proc.ErrClosed
+	case s.procs[id] != nil:
+		return proc.ErrRepeated
+	}
+	return nil
+}
+
 // fork makes a process. The caller holds the lock.
 func (s *Supervisor) fork(req proc.StartRequest, out Outcome, now int64) {
 	p := &process{
 		status: proc.Status{ID: req.ID, State: proc.Running, StartedAt: time.Now().UnixNano(), StartedMono: now},
-		req:    req, out: out, changed: time.Now(),
+		req:    req, out: out, changed: time.Now(), delivered: make(chan struct{}),
 		entry: s.record.start(s.node, req, time.Now()),
 	}
 	s.procs[req.ID] = p
-	p.timer = time.AfterFunc(out.After, func() {
-		outcome := model.AttemptSucceeded
-		if out.ExitCode != 0 {
-			outcome = model.AttemptFailed
-		}
-		s.exit(req.ID, proc.Result{ExitResult: model.ExitResult{Outcome: outcome, ExitCode: out.ExitCode}})
-	})
-	s.renew(req.ContactBase)
-	if p.fence == nil {
-		s.setFence(p)
+	p.timer = time.AfterFunc(out.After, func() { s.exit(req.ID, resultOfExit(out.ExitCode)) })
+	if req.Timeout > 0 {
+		p.timeout = s.killAfter(req.Timeout, p, proc.ReasonTimeout)
 	}
+	s.setFence(p)
 	s.trace.attempt(s.node, req.ID, "started")
+}
+
+// resultOfExit returns the result of a process that has exited by itself.
+func resultOfExit(code int) proc.Result {
+	outcome := model.AttemptSucceeded
+	if code != 0 {
+		outcome = model.AttemptFailed
+	}
+	return proc.Result{ExitResult: model.ExitResult{Outcome: outcome, ExitCode: code}}
 }
 
 // exit is the end of a process by itself. A supervisor that is frozen learns of it
@@ -194,7 +222,7 @@ func (s *Supervisor) end(id string, r proc.Result) {
 		s.mu.Unlock()
 		return
 	}
-	for _, t := range []*time.Timer{p.timer, p.fence, p.dying} {
+	for _, t := range []*time.Timer{p.timer, p.fence, p.dying, p.timeout} {
 		if t != nil {
 			t.Stop()
 		}
@@ -212,99 +240,7 @@ func (s *Supervisor) end(id string, r proc.Result) {
 	if session != nil && session.onEnd != nil {
 		session.onEnd(r)
 	}
-}
-
-// kill tells a process to die; the first reason stays. The caller holds the lock.
-func (s *Supervisor) kill(p *process, reason string) {
-	if p.dying != nil || p.gone || p.status.State != proc.Running {
-		return
-	}
-	r := proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptKilled, ExitCode: -1, Signal: "SIGTERM"}, Reason: reason}
-	if reason == proc.ReasonCancelled {
-		r.Outcome = model.AttemptCancelled
-	}
-	s.trace.attempt(s.node, p.status.ID, "told to die: %s", reason)
-	p.timer.Stop()
-	if p.req.Grace > 0 && p.req.Grace <= p.out.Linger { // it takes a KILL
-		p.dying = time.AfterFunc(p.req.Grace, func() { s.onTime(p, func() { s.end(p.status.ID, r) }) })
-		return
-	}
-	p.dying = time.AfterFunc(p.out.Linger, func() { s.exit(p.status.ID, r) })
-}
-
-// Kill implements proc.Processes.
-func (s *Session) Kill(ctx context.Context, id, reason string) error {
-	if err := s.enter(ctx); err != nil {
-		return err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	p := s.procs[id]
-	if p == nil {
-		return proc.ErrUnknown
-	}
-	s.kill(p, reason)
-	return nil
-}
-
-// Contact implements proc.Processes.
-func (s *Session) Contact(ctx context.Context, base int64) error {
-	if err := s.enter(ctx); err != nil {
-		return err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.renew(base)
-	return nil
-}
-
-// renew takes a newer contact. What a lapse covered dies by its fence, which runs
-// at the instant of the lapse. The caller holds the lock.
-func (s *Supervisor) renew(base int64) {
-	if base <= s.contact {
-		return
-	}
-	s.contact = base
-	for _, p := range s.procs {
-		if p.status.State == proc.Running && p.dying == nil {
-			s.setFence(p)
-		}
-	}
-}
-
-// setFence has a process die once contact is its stop_after old. The caller holds
-// the lock.
-func (s *Supervisor) setFence(p *process) {
-	if p.req.ContactBase == 0 {
-		return // as in the real supervisor, no lapse of contact ends it
-	}
-	patience := cmp.Or(p.req.StopAfter, s.stopAfter)
-	patience = max(patience, min(time.Duration(s.contact-p.status.StartedMono), p.req.StopAfterUpper))
-	if p.fence != nil {
-		p.fence.Stop()
-	}
-	p.fence = time.AfterFunc(time.Duration(s.contact+int64(patience)-s.mono()), func() {
-		s.onTime(p, func() {
-			s.mu.Lock()
-			defer s.mu.Unlock()
-			s.kill(p, proc.ReasonFenced)
-		})
-	})
-}
-
-func (s *Supervisor) endAll(reason string) {
-	s.mu.Lock()
-	var ids []string
-	for id, p := range s.procs {
-		if p.status.State == proc.Running {
-			ids = append(ids, id)
-		}
-	}
-	s.mu.Unlock()
-	slices.Sort(ids)
-	for _, id := range ids {
-		s.end(id, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptKilled, ExitCode: -1, Signal: "SIGKILL"}, Reason: reason})
-	}
+	close(p.delivered)
 }
 
 // Tombstone implements proc.Processes.
@@ -314,14 +250,8 @@ func (s *Session) Tombstone(ctx context.Context, id string, note []byte) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if p := s.procs[id]; p != nil {
-		if p.status.State == proc.Tombstoned {
-			return nil
-		}
-		return proc.ErrRepeated
-	}
-	if s.broken != nil {
-		return s.broken
+	if err := cmp.Or(s.checkNew(id), s.broken); err != nil {
+		return err
 	}
 	s.procs[id] = &process{status: proc.Status{ID: id, State: proc.Tombstoned, Note: slices.Clone(note)}, gone: true, changed: time.Now()}
 	s.trace.attempt(s.node, id, "declined: %s", note)
@@ -361,12 +291,28 @@ func (s *Session) Forget(ctx context.Context, ids ...string) error {
 	return err
 }
 
-// Close implements agent.Processes: a graceful stop ends what runs. An agent that
-// was killed asks for nothing any more.
+// Close implements agent.Processes. It ends all processes, whose grace lasts at most until ctx ends.
 func (s *Session) Close(ctx context.Context) error {
-	if ctx.Err() == nil {
-		s.endAll(proc.ReasonClosed)
+	if ctx.Err() != nil {
+		return nil // the agent was killed, so it sends no request
 	}
+	s.mu.Lock()
+	s.closed = true
+	var running []*process
+	for _, p := range s.procs {
+		if p.status.State == proc.Running {
+			s.kill(p, proc.ReasonClosed)
+			running = append(running, p)
+		}
+	}
+	s.mu.Unlock()
+	for _, p := range running {
+		select {
+		case <-p.delivered:
+		case <-ctx.Done():
+		}
+	}
+	s.endAll(proc.ReasonClosed)
 	return nil
 }
 
@@ -382,8 +328,11 @@ func (s *Supervisor) alive(id string) bool {
 func (s *Supervisor) stop() { s.endAll(proc.ReasonClosed) }
 
 // Activity is part of proc.Processes. No output is observed.
-func (*Session) Activity(context.Context, string) (model.Activity, error) {
-	return model.Activity{}, proc.ErrUnknown
+func (s *Session) Activity(_ context.Context, id string) (model.Activity, error) {
+	if !s.alive(id) {
+		return model.Activity{}, proc.ErrUnknown
+	}
+	return model.Activity{}, nil
 }
 
 // Updates is part of proc.Processes. No attempt reports progress.
