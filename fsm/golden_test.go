@@ -339,11 +339,34 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Caller]():          {"Shard", "Root", "Reserved"},
 }
 
+// unreleasedFields holds the fields of the task attributes whose log format has not been recorded. Their encoding may
+// still change, so no golden file has them. Once the format is recorded, they must be added to youngerFields.
+var unreleasedFields = func() map[reflect.Type][]string {
+	var task model.Task
+	unreleased := map[any]bool{}
+	for _, a := range model.TaskAttributes() {
+		unreleased[a.MakeField(&task)] = !a.Feature.InFormat(lastRecordedFormat)
+	}
+	found := map[reflect.Type][]string{}
+	for _, part := range []any{&task, task.Container, task.HTTP, task.Handler, task.Other} {
+		v := reflect.ValueOf(part).Elem()
+		for field, value := range v.Fields() {
+			if unreleased[value.Addr().Interface()] {
+				found[v.Type()] = append(found[v.Type()], field.Name)
+			}
+		}
+	}
+	return found
+}()
+
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.
 func TestYoungerFields(t *testing.T) {
 	for of, names := range youngerFields {
 		for _, name := range names {
 			t.Run(of.Name()+"."+name, func(t *testing.T) {
+				if slices.Contains(unreleasedFields[of], name) {
+					t.Error("the format of a released attribute must not change")
+				}
 				value, n := reflect.New(of), 0
 				fill(value.Elem().FieldByName(name), &n)
 				if s := specWith(value.Interface()); s != nil && s.Format() <= releasedFormat {
@@ -421,7 +444,8 @@ func fill(v reflect.Value, n *int) {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			name, moved := v.Type().Field(i).Name, movedFields[v.Type()]
-			if !slices.Contains(youngerFields[v.Type()], name) && moved[name] == "" && v.Type().Field(i).Tag.Get("codec") != "-" {
+			younger := slices.Contains(youngerFields[v.Type()], name) || slices.Contains(unreleasedFields[v.Type()], name)
+			if !younger && moved[name] == "" && v.Type().Field(i).Tag.Get("codec") != "-" {
 				fill(v.Field(i), n)
 			}
 			for field, predecessor := range moved {

@@ -61,16 +61,6 @@ var (
 
 func (t Task) isContainer() bool { return t.Container != nil || t.DriverKind().Image }
 
-// mapTexts returns a copy with the texts that may hold references replaced.
-func (c Container) mapTexts(m *textMapper) *Container {
-	c.Image = m.text("image", c.Image)
-	c.Volumes = slices.Clone(c.Volumes)
-	for i, volume := range c.Volumes {
-		c.Volumes[i] = m.text("volumes", volume)
-	}
-	return &c
-}
-
 // places returns the texts that decide which image runs, and which files of the node it sees.
 func (c *Container) places() []place {
 	places := []place{{"the image", c.Image, holdCode}}

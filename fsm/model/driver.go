@@ -50,42 +50,22 @@ type Driver struct {
 	WaitsFor string
 }
 
-// drivers is the table of drivers. It determines how their attributes are decoded, printed and refused in other tasks.
+// drivers is the table of drivers. Their attributes are in taskAttributes.
 //
-// To add a driver, add a row, fields in [Task] for its attributes, and a [Feature] with a row in specFeatures. Follow
-// docs/design/checklists.md for each attribute. In addition:
+// To add a driver, add a row, and a [Feature] with a row in specFeatures. Add its attributes to task.go. In addition:
 //   - If only some nodes can run it, filter for them in scheduling/leader/placement/rules.go, and record it in needsOf.
 //   - If it starts no process, start it in scheduling/executor/start.go, or make it a [Wait] if it needs no node.
 //   - To offer it in the web UI's form, add it to spec.ts and Tasks.tsx in transport/httpapi/ui/src/pages/form.
-var drivers = [...]struct {
-	Driver
-	// attributes lists the attributes that not every driver has, in the order in which they are printed.
-	attributes []attribute
-}{
-	{Driver: Driver{Name: DriverExec, Process: true}},
-	{Driver: Driver{Name: DriverShell, Process: true, Script: true, Shell: true}, attributes: []attribute{{"shell", "Shell", 0}}},
-	{Driver: Driver{Name: DriverPodman, Process: true, Image: true}, attributes: []attribute{
-		{"image", "Container.Image", TakesReferences}, {"pull", "Container.Pull", 0}, {"container_user", "Container.User", 0},
-		{"network", "Container.Network", 0}, {"volumes", "Container.Volumes", TakesReferences},
-	}},
-	{Driver: Driver{Name: DriverHTTP, Request: true, Remote: true}, attributes: []attribute{
-		{"method", "HTTP.Method", 0}, {"url", "HTTP.URL", TakesSecrets}, {"query", "HTTP.Query", TakesSecrets},
-		{"headers", "HTTP.Headers", TakesSecrets}, {"body", "HTTP.Body", TakesSecrets}, {"expected_status", "HTTP.ExpectedStatus", TakesSingleValue},
-		{"expected_body", "HTTP.ExpectedBody", 0},
-	}},
-	{Driver: Driver{Name: DriverXXLJob, Handler: true, Remote: true, ServersOnly: true}, attributes: []attribute{
-		{"app", "Handler.App", 0}, {"handler", "Handler.Name", 0}, {"params", "Handler.Params", TakesReferences}, {"routing", "Handler.Routing", 0},
-	}},
-	{Driver: Driver{Name: DriverNoop, Instant: true}},
-	{Driver: Driver{Name: DriverJob, WaitsFor: WaitChild}, attributes: []attribute{
-		{"job", "Other.Job", 0}, {"params", "Other.Params", TakesReferences},
-	}},
-	{Driver: Driver{Name: DriverWait, WaitsFor: WaitRun, NoOutput: true}, attributes: []attribute{
-		{"job", "Other.Job", 0}, {"task", "Other.Task", 0}, {"time", "Other.Time", TakesReferences},
-	}},
-	{Driver: Driver{Name: DriverApproval, WaitsFor: WaitApproval, NoOutput: true}, attributes: []attribute{
-		{"message", "Message", TakesReferences}, {"approvers", "Approvers", 0}, {"exclude_starter", "ExcludeStarter", 0},
-	}},
+var drivers = [...]Driver{
+	{Name: DriverExec, Process: true},
+	{Name: DriverShell, Process: true, Script: true, Shell: true},
+	{Name: DriverPodman, Process: true, Image: true},
+	{Name: DriverHTTP, Request: true, Remote: true},
+	{Name: DriverXXLJob, Handler: true, Remote: true, ServersOnly: true},
+	{Name: DriverNoop, Instant: true},
+	{Name: DriverJob, WaitsFor: WaitChild},
+	{Name: DriverWait, WaitsFor: WaitRun, NoOutput: true},
+	{Name: DriverApproval, WaitsFor: WaitApproval, NoOutput: true},
 }
 
 // Drivers returns the names of all drivers.
@@ -106,7 +86,7 @@ func (t *Task) DriverKind() *Driver {
 	name := t.DriverName()
 	for i := range drivers {
 		if drivers[i].Name == name {
-			return &drivers[i].Driver
+			return &drivers[i]
 		}
 	}
 	return &Driver{Name: name, Process: true}

@@ -39,13 +39,16 @@ func FormatOf(op Opcode) int {
 	return Format + 1
 }
 
-// specFeatures lists the parts of a job that need a feature. Newer features come first, which saves work in
-// [JobSpec.Format] but does not affect its result.
-var specFeatures = []struct {
+// specFeature is a part of a job that needs a feature.
+type specFeature struct {
 	feature Feature
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
-}{
+}
+
+// specFeatures lists the parts of a job that need a feature. Newer features come first, which saves work in
+// [JobSpec.Format] but does not affect its result. A new attribute of a task needs no row here.
+var specFeatures = withTaskAttributes([]specFeature{
 	{FeatureSignedCalls, "secret in a trigger", func(s *JobSpec) bool { return s.CallSecret() != "" }},
 	{FeatureSharedJobs, "shared_with, or a job of another namespace", (*JobSpec).crossesNamespaces},
 	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
@@ -89,7 +92,7 @@ var specFeatures = []struct {
 	{FeatureAfterRules, "after_when or after_timezone", func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},
 	{FeatureCallbacks, "a notify block that is in a task or starts a job", func(s *JobSpec) bool { return slices.ContainsFunc(s.Notify, Notify.isCallback) }},
 	{FeatureContainers, "a container", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
-	{FeatureShardOptions, `a newer shard option (such as absent_nodes, named items or on_node_loss = "skip")`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesNewerShards) }},
+	{FeatureShardOptions, `a newer shard option (such as absent_nodes, named items or on_node_loss = "skip")`, func(s *JobSpec) bool { return s.anyTask((*Task).usesNewerShards) }},
 	{FeatureTriggers, "a trigger block", func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
 	{FeatureRunIfStopped, "run_if_stopped", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.RunIfStopped })
@@ -108,6 +111,23 @@ var specFeatures = []struct {
 	{FeatureExpectedDuration, "expected_duration", func(s *JobSpec) bool { return s.ExpectedDuration > 0 }},
 	{FeaturePriority, "priority", func(s *JobSpec) bool { return s.Priority != nil }},
 	{FeaturePlacementRules, "a constraint, affinity, spread, pool or max_per_node", (*JobSpec).places},
+})
+
+func withTaskAttributes(listed []specFeature) (all []specFeature) {
+	for _, a := range rowCheckedAttributes {
+		all = append(all, a.specFeature())
+	}
+	return append(all, listed...)
+}
+
+// anyTask reports whether a task of the job satisfies f. Unlike slices.ContainsFunc, it does not copy the tasks.
+func (s *JobSpec) anyTask(f func(*Task) bool) bool {
+	for i := range s.Tasks {
+		if f(&s.Tasks[i]) {
+			return true
+		}
+	}
+	return false
 }
 
 // Format returns the oldest log format that can represent the spec. A node that knows only older formats would drop a

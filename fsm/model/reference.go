@@ -262,7 +262,7 @@ func LastLine(output string) string {
 
 // reads reports whether a task of the job has the given reference.
 func (s *JobSpec) reads(name string) bool {
-	return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), name) })
+	return s.anyTask(func(t *Task) bool { return slices.Contains(t.References(), name) })
 }
 
 // ReadsLastSuccess reports whether a task of the job refers to run.last_success.

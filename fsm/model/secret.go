@@ -56,7 +56,7 @@ const SecretOpen = "${" + secretRoot
 const secretRoot = "secrets."
 
 // secretFields are the texts of a task that may refer to secrets.
-var secretFields = TaskAttributes(TakesSecrets)
+var secretFields = TaskTexts(TakesSecrets)
 
 // noSecretHere says why a secret cannot stand in a text of a task.
 const noSecretHere = "a secret cannot be used here, because every user of the machine could read it in the process list: " +

@@ -102,7 +102,7 @@ func (s *Shards) Pieces() int {
 }
 
 // usesNewerShards reports whether the task is cut, or refers to its shard, in a way that FeatureNodeFaults.Format() brings.
-func (t Task) usesNewerShards() bool {
+func (t *Task) usesNewerShards() bool {
 	if s := t.Shards; t.OnNodeLoss == OnLossSkip || s != nil && (s.Empty() || s.ItemsFormat != "" || len(s.Names) > 0 || s.AbsentNodes != "") {
 		return true
 	}

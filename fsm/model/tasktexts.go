@@ -62,41 +62,19 @@ var errStop = errors.New("stop")
 // at the first error from f.
 func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, error) {
 	m := textMapper{f: f}
-	out := t.mapTexts(&m)
+	out := *t
+	out.mapTexts(&m)
 	return &out, m.err
 }
 
-// mapTexts allocates no task, which Texts would throw away.
-func (t *Task) mapTexts(m *textMapper) Task {
-	out := *t
-	out.Command = m.text("command", t.Command)
-	out.Args = m.list("args", t.Args)
-	out.Env = m.table("env", t.Env)
-	out.Dir = m.text("dir", t.Dir)
-	if t.Container != nil {
-		out.Container = t.Container.mapTexts(m)
+// mapTexts replaces the task's texts, unless m is read-only. It does not modify anything that the task points to.
+func (t *Task) mapTexts(m *textMapper) {
+	for _, a := range textAttributes {
+		if a.part != nil && !m.readOnly && a.part.exists(t) {
+			a.part.renew(t)
+		}
+		m.field(a.Name, a.Field(t))
 	}
-	if t.HTTP != nil {
-		call := *t.HTTP
-		call.URL = m.text("url", call.URL)
-		call.Query = m.table("query", call.Query)
-		call.Headers = m.table("headers", call.Headers)
-		call.Body = m.text("body", call.Body)
-		out.HTTP = &call
-	}
-	if t.Handler != nil {
-		out.Handler = new(*t.Handler)
-		out.Handler.Params = m.text("params", t.Handler.Params)
-	}
-	out.When = m.text("when", t.When)
-	out.Message = m.text("message", t.Message)
-	if t.Other != nil {
-		other := *t.Other
-		other.Params = m.table("params", other.Params)
-		other.Time = m.text("time", other.Time)
-		out.Other = &other
-	}
-	return out
 }
 
 // textMapper remembers the first error, after which it maps nothing.
@@ -115,18 +93,25 @@ func (m *textMapper) text(field, s string) string {
 	return s
 }
 
-func (m *textMapper) list(field string, texts []string) []string {
-	if m.readOnly {
-		for _, s := range texts {
-			m.text(field, s)
+// field maps the string, list or map that a pointer refers to.
+func (m *textMapper) field(name string, pointer any) {
+	switch field := pointer.(type) {
+	case *string:
+		if s := m.text(name, *field); !m.readOnly {
+			*field = s
 		}
-		return texts
+	case *[]string:
+		if !m.readOnly {
+			*field = slices.Clone(*field)
+		}
+		for i := range *field {
+			m.field(name, &(*field)[i])
+		}
+	case *map[string]string:
+		if table := m.table(name, *field); !m.readOnly {
+			*field = table
+		}
 	}
-	out := make([]string, len(texts))
-	for i, s := range texts {
-		out[i] = m.text(field, s)
-	}
-	return out
 }
 
 func (m *textMapper) table(field string, t map[string]string) map[string]string {

@@ -82,6 +82,9 @@ func (v *validator) task(path string, t *Task) {
 	v.pools(path+" pools", t.Pools)
 	v.between(path+" max_per_node", int64(t.MaxPerNode), 0, MaxPerNodeLimit)
 	v.environment(path, t.Env)
+	for _, a := range rowCheckedAttributes {
+		v.taskAttribute(path, a, t)
+	}
 }
 
 // environment checks the names of a task's variables.

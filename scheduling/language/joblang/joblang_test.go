@@ -9,9 +9,9 @@ import (
 )
 
 func TestAttributesOfTheModelAreDescribed(t *testing.T) {
-	for _, a := range model.DriverAttributes() {
-		if e := Find("job.task." + a.Name); e == nil || len(e.OnlyFor) == 0 {
-			t.Errorf("the attribute %s of a driver is not described", a.Name)
+	for _, a := range model.TaskAttributes() {
+		if e := Find("job.task." + a.Name); e == nil || (e.OnlyFor == nil) != (a.Drivers == nil) {
+			t.Errorf("the attribute %s of a task is not described, or not with its drivers", a.Name)
 		}
 	}
 	for _, kind := range model.ReceiverKinds() {

@@ -8,9 +8,9 @@ import (
 
 // taskContent returns the attributes and blocks of a task or a template.
 func taskContent() []*Entry {
-	return slices.Concat(
+	return withDrivers(slices.Concat(
 		onPage("jobs/tasks.md", slices.Concat(programAttributes(), flowAttributes(), resourceAttributes())...),
-		withDrivers(driverAttributes()),
+		driverAttributes(),
 		onPage("cluster/lost-nodes.md",
 			attr("idempotent", Bool, `true`, "The task can safely run twice at once, so it starts on another node within seconds.").byDefault("false"),
 			attr("stop_after", Duration, `"5m"`, "How long the task continues without contact to the cluster.").
@@ -23,7 +23,7 @@ func taskContent() []*Entry {
 		onPage("reference/expressions.md", attr("use", String, `"dbt"`, "The task template whose attributes and blocks the task inherits.").names(templateName).elsewhere("extends")),
 		[]*Entry{retryBlock(), shardsBlock(), pollBlock(), exitCodesBlock(), fileContentBlock(), notifyBlock()},
 		placingBlocks(),
-	)
+	))
 }
 
 const taskWrappers = "config executor_config resources limits requests service spec container security_context"
@@ -124,12 +124,9 @@ func driverAttributes() []*Entry {
 
 // withDrivers notes the drivers that accept each attribute.
 func withDrivers(entries []*Entry) []*Entry {
-	for _, a := range model.DriverAttributes() {
-		e := named(entries, a.Name)
-		for _, driver := range model.Drivers() {
-			if e != nil && a.AppliesTo(&model.Task{Driver: driver}) {
-				e.OnlyFor = append(e.OnlyFor, driver)
-			}
+	for _, a := range model.TaskAttributes() {
+		if e := named(entries, a.Name); e != nil {
+			e.OnlyFor = append(e.OnlyFor, a.Drivers...)
 		}
 	}
 	return entries

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
@@ -40,7 +41,8 @@ func checkRoundTrip(t *testing.T, f File) {
 	}
 }
 
-// corpus returns the valid job files of the parser's tests, of the importers' results and of the manual.
+// corpus returns the valid job files of the parser's tests, of the importers' results and of the manual. It also has a
+// job for the example of each task attribute that is valid without further attributes.
 func corpus(t *testing.T) map[string]File {
 	t.Helper()
 	files, example := map[string]File{}, regexp.MustCompile("(?s)```hcl\n(.*?)```")
@@ -65,6 +67,12 @@ func corpus(t *testing.T) map[string]File {
 		})
 		if err != nil {
 			t.Fatal(err)
+		}
+	}
+	for _, e := range joblang.Find("job.task").Children {
+		text := "job \"j\" {\ntask \"t\" {\ndriver = \"shell\"\ncommand = \"true\"\n" + e.Example + "\n}\n}\n"
+		if f, err := decode("example.hcl", text); err == nil && e.Example != e.Name+" = "+e.Default {
+			files["example of "+e.Name] = f
 		}
 	}
 	return files

@@ -10,95 +10,59 @@ import (
 
 func (p *printer) task(t *model.Task) {
 	refs := references(t)
-	p.List("depends_on", t.DependsOn)
-	p.Text("run_if", t.RunIf)
-	p.Flag("run_if_stopped", t.RunIfStopped)
-	if t.NoRunIfStopped && !t.RunIfStopped {
-		p.Set("run_if_stopped", "false")
+	for _, a := range model.TaskAttributes() {
+		switch field := a.Field(t); {
+		case p.specialAttribute(a.Name, t):
+		case a.Takes.Has(model.TakesReferences):
+			p.field(a.Name, field, refs)
+		default:
+			p.field(a.Name, field, plain)
+		}
 	}
+	p.taskBlocks(t)
+}
+
+// specialAttribute handles an attribute whose form in a job file differs from the value of its field, and reports
+// whether it has done so.
+func (p *printer) specialAttribute(name string, t *model.Task) bool {
+	switch {
+	case name == "driver" && t.Driver == model.DefaultDriver, name == "shell" && t.HasDefaultShell(),
+		name == "script_references" && t.ScriptReferences == model.ReferencesQuoted: // defaults are omitted
+	case name == "run_if_stopped" && !t.RunIfStopped:
+		p.off(name, t.NoRunIfStopped)
+	case name == "workspace":
+		p.off(name, t.NoWorkspace)
+	case name == "copy_output":
+		p.off(name, t.NoOutputCopy)
+	case name == "routing" && t.Shards.ForEachExecutor():
+		p.Text(name, model.RoutingBroadcast)
+	case name == "when":
+		p.condition(t)
+	case name == "pools":
+		p.pools(t.Pools)
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *printer) condition(t *model.Task) {
 	if name, single := model.OnlyReference(t.When); single {
 		p.Set("when", referenceSource(t, name))
 	} else if t.When == "false" {
 		p.Set("when", "false")
 	} else {
-		p.template("when", t.When, refs)
+		p.template("when", t.When, references(t))
 	}
-	if t.Driver != model.DefaultDriver {
-		p.Text("driver", t.Driver)
-	}
-	p.work(t, refs)
-	p.process(t, refs)
-	p.limits(t)
-	p.table("env", t.Env, refs)
-	p.taskBlocks(t)
 }
 
-// work writes the attributes that say what the driver does.
-func (p *printer) work(t *model.Task, refs syntax) {
-	for _, a := range model.DriverAttributes() {
-		value, form := a.Value(t), plain
-		if a.Takes.Has(model.TakesReferences) {
-			form = refs
-		}
-		if a.Name == "routing" && t.Shards.ForEachExecutor() {
-			value = model.RoutingBroadcast
-		}
-		if a.Name == "shell" && t.HasDefaultShell() {
-			continue
-		}
-		switch value := value.(type) {
-		case bool:
-			p.Flag(a.Name, value)
-		case string:
-			p.template(a.Name, value, form)
-		case []string:
-			p.templates(a.Name, value, form)
-		case map[string]string:
-			p.table(a.Name, value, form)
-		}
-	}
-	if t.ScriptReferences != model.ReferencesQuoted {
-		p.Text("script_references", t.ScriptReferences)
-	}
-	p.template("command", t.Command, refs)
-	p.templates("args", t.Args, refs)
-}
-
-func (p *printer) process(t *model.Task, refs syntax) {
-	p.Text("user", t.User)
-	p.template("dir", t.Dir, refs)
-	p.Text("umask", t.Umask)
-	p.Text("isolation", t.Isolation)
-	p.Flag("no_new_privs", t.NoNewPrivs)
-	p.Flag("private_tmp", t.PrivateTmp)
-	p.off("workspace", t.NoWorkspace)
-	p.off("copy_output", t.NoOutputCopy)
-	p.Flag("sensitive", t.Sensitive)
-	p.Flag("idempotent", t.Idempotent)
-	p.Text("on_node_loss", t.OnNodeLoss)
-	p.duration("stop_after", t.StopAfter)
-}
-
-func (p *printer) limits(t *model.Task) {
-	p.duration("timeout", t.Timeout)
-	p.duration("kill_grace", t.Grace)
-	p.duration("idle_timeout", t.IdleTimeout)
-	p.Text("on_idle", t.OnIdle)
-	if t.CPU != 0 {
-		p.Set("cpu", strconv.FormatFloat(t.CPU, 'f', -1, 64))
-	}
-	p.Size("memory", t.Memory)
-	p.Number("pids", t.Pids)
-	p.Size("output_limit", t.OutputLimit)
-	p.Number("weight", t.Weight)
-	p.Number("max_per_node", t.MaxPerNode)
-	p.Text("placement", t.Strategy)
-	if len(t.Pools) == 1 && t.Pools[0].Weight == 1 {
-		p.Text("pool", t.Pools[0].Name)
+func (p *printer) pools(pools []model.PoolUse) {
+	if len(pools) == 1 && pools[0].Weight == 1 {
+		p.Text("pool", pools[0].Name)
 		return
 	}
-	weights := make(map[string]int, len(t.Pools))
-	for _, use := range t.Pools {
+	weights := make(map[string]int, len(pools))
+	for _, use := range pools {
 		weights[use.Name] = use.Weight
 	}
 	hclwriter.WriteMap(&p.Writer, "pools", weights, strconv.Itoa)

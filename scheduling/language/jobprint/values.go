@@ -82,6 +82,30 @@ func (b *templateBuilder) template() hclwriter.Template { return append(b.parts,
 
 func (s syntax) quoted(text string) string { return s(text).Quoted() }
 
+// field writes the field that the pointer refers to, unless it is empty or the pointer is nil.
+func (p *printer) field(name string, pointer any, s syntax) {
+	switch field := pointer.(type) {
+	case *string:
+		p.template(name, *field, s)
+	case *bool:
+		p.Flag(name, *field)
+	case *model.Duration:
+		p.duration(name, *field)
+	case *int:
+		p.Number(name, *field)
+	case *int64:
+		p.Size(name, *field)
+	case *float64:
+		if *field != 0 {
+			p.Set(name, strconv.FormatFloat(*field, 'f', -1, 64))
+		}
+	case *[]string:
+		p.templates(name, *field, s)
+	case *map[string]string:
+		p.table(name, *field, s)
+	}
+}
+
 func (p *printer) template(name, text string, s syntax) {
 	if text != "" {
 		p.Template(name, s(text))

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 )
 
@@ -136,7 +137,11 @@ func TestMisuse(t *testing.T) {
 			if kind == "dynamic" && a.Name == "for_each" {
 				value = "5"
 			}
-			refusedAt(t, &golden, kind+" "+a.Name, misuse(kind, b.header, a.Name, a.Name+" = "+value), value)
+			record := &golden
+			if kind == "task" && isUnreleased(a.Name) { // it has the same messages as other attributes of its type
+				record = &strings.Builder{}
+			}
+			refusedAt(t, record, kind+" "+a.Name, misuse(kind, b.header, a.Name, a.Name+" = "+value), value)
 		}
 		refusedAt(t, &golden, kind+", unknown attribute", misuse(kind, b.header, "", "surprise = 1"), "surprise")
 		refusedAt(t, &golden, kind+", unknown block", misuse(kind, b.header, "", "surprise {}"), "surprise")
@@ -149,6 +154,11 @@ func TestMisuse(t *testing.T) {
 		}
 	}
 	checkGolden(t, "testdata/misuse.txt", []byte(golden.String()))
+}
+
+// isUnreleased reports whether an attribute of a task needs the newest log format.
+func isUnreleased(name string) bool {
+	return slices.ContainsFunc(model.TaskAttributes(), func(a model.TaskAttribute) bool { return a.Name == name && !a.Feature.InFormat(model.Format-1) })
 }
 
 // refusedAt checks that a file is refused within the first place where the text

@@ -20,7 +20,7 @@ import (
 var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
-var runTexts = append(model.TaskAttributes(model.TakesReferences), "items_file", "items_command")
+var runTexts = append(model.TaskTexts(model.TakesReferences), "items_file", "items_command")
 
 const (
 	referenceNotAllowed  = "Reference not allowed"

@@ -18,7 +18,7 @@ import (
 const secretFunction = expr.SecretFunction
 
 // secretTexts are the attributes of a task that may hold secrets.
-var secretTexts = model.TaskAttributes(model.TakesSecrets)
+var secretTexts = model.TaskTexts(model.TakesSecrets)
 
 const secretNotAllowed = "Secret not allowed"
 

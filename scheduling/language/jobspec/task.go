@@ -51,50 +51,6 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	j.tasks = append(j.tasks, f)
 }
 
-// attributes reads the attributes that define a task's program and how it runs.
-func (f *taskBlock) attributes(name string) model.Task {
-	task := model.Task{
-		Name:        name,
-		Command:     f.text("command"),
-		Args:        f.texts("args", true),
-		Env:         f.mergedTable("env"),
-		Dir:         f.text("dir"),
-		Timeout:     f.duration("timeout"),
-		Grace:       f.duration("kill_grace"),
-		IdleTimeout: f.duration("idle_timeout"),
-		OnIdle:      f.word("on_idle"),
-		Weight:      int(f.count("weight", model.MaxWeight)),
-		DependsOn:   f.texts("depends_on", false),
-		OutputLimit: f.size("output_limit", model.MaxOutputLimit),
-		Idempotent:  f.flag("idempotent"),
-		Sensitive:   f.flag("sensitive"),
-		StopAfter:   f.duration("stop_after"),
-		OnNodeLoss:  f.word("on_node_loss"),
-		RunIf:       f.word("run_if"),
-		User:        f.text("user"),
-		Umask:       f.text("umask"),
-		Isolation:   f.word("isolation"),
-		NoNewPrivs:  f.flag("no_new_privs"),
-		PrivateTmp:  f.flag("private_tmp"),
-		CPU:         f.amount("cpu", model.MaxCPU),
-		Memory:      f.memory(),
-		Pids:        int(f.count("pids", model.MaxPids)),
-		MaxPerNode:  int(f.count("max_per_node", model.MaxPerNodeLimit)),
-		Pools:       f.poolUses(),
-
-		RunIfStopped: f.flag("run_if_stopped"),
-	}
-	if task.RunIf == model.RunIfAllDone && !task.RunIfStopped && !f.failed["run_if_stopped"] {
-		_, task.NoRunIfStopped = f.value("run_if_stopped")
-	}
-	f.decodeDriver(&task)
-	if f.failed["idle_timeout"] {
-		f.fail("on_idle") // it is not missing
-	}
-	task.Strategy, task.ScriptReferences = f.word("placement"), f.word("script_references")
-	return task
-}
-
 func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {
 	for _, inner := range f.blocks {
 		switch inner.Type {

@@ -3,6 +3,7 @@ package jobs
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"strings"
 	"time"
 
@@ -150,9 +151,9 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 		add("exclude_starter", "true")
 	}
 	if driver := task.DriverKind(); driver.Process && !driver.Image { // commandLine describes the other drivers
-		for _, a := range model.DriverAttributes() {
-			if value := a.Value(task); value != nil {
-				add(a.Name, task.Show(fmt.Sprint(value)))
+		for _, a := range model.TaskAttributes() {
+			if a.Drivers != nil && a.IsSet(task) {
+				add(a.Name, task.Show(fmt.Sprint(reflect.ValueOf(a.Field(task)).Elem())))
 			}
 		}
 	}
