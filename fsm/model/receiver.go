@@ -257,20 +257,20 @@ func (r *ReceiverSpec) Secrets() []string {
 
 // ReceiverSecretAttributes returns the attributes that are treated as secrets and that can refer to the cluster's
 // secrets.
-func ReceiverSecretAttributes() []string {
-	return []string{"url", "secret", "routing_key", "password", "headers", "env"}
+func ReceiverSecretAttributes() (names []string) {
+	for _, a := range receiverSecrets {
+		names = append(names, a.Name)
+	}
+	return names
 }
 
 // mapTexts returns a copy in which f has replaced the texts of those attributes.
 func (r *ReceiverSpec) mapTexts(f func(field, text string) (string, error)) (*ReceiverSpec, error) {
 	m := textMapper{f: f}
 	out := *r
-	out.URL = Secret(m.text("url", r.URL.Reveal()))
-	out.Secret = Secret(m.text("secret", r.Secret.Reveal()))
-	out.RoutingKey = Secret(m.text("routing_key", r.RoutingKey.Reveal()))
-	out.Password = Secret(m.text("password", r.Password.Reveal()))
-	out.Headers = m.table("headers", r.Headers)
-	out.Env = m.table("env", r.Env)
+	for _, a := range receiverSecrets {
+		m.field(a.Name, a.Field(&out))
+	}
 	return &out, m.err
 }
 

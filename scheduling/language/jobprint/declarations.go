@@ -55,30 +55,18 @@ func receiverHeader(r *model.ReceiverSpec) string {
 }
 
 func (p *printer) receiver(r *model.ReceiverSpec) {
-	if !r.IsHeartbeat() {
-		p.Text("namespace", r.Namespace)
-		if len(r.On) == 0 {
+	for _, a := range model.ReceiverAttributes() {
+		switch {
+		case a.Name == "namespace" && r.IsHeartbeat():
+		case a.Name == "namespace" && len(r.On) == 0:
+			p.Text(a.Name, r.Namespace)
 			p.Set("on", "[]") // a missing list would mean the default events
+		case a.Secret:
+			p.field(a.Name, a.Field(r), secrets)
+		default:
+			p.field(a.Name, a.Field(r), plain)
 		}
 	}
-	p.Flag("all_namespaces", r.AllNamespaces)
-	p.List("on", r.On)
-	p.List("except", r.Except)
-	p.duration("every", r.Every)
-	p.destination(r)
-	p.Number("after_failures", r.AfterFailures)
-	p.duration("group_for", r.GroupFor)
-	p.duration("repeat_interval", r.RepeatInterval)
-	p.duration("timeout", r.Timeout)
-	p.Text("link", r.Link)
-	p.Text("language", r.Language)
-	p.Text("timezone", r.Timezone)
-	p.List("mention", r.Mention)
-	p.Flag("no_output", r.NoOutput)
-	p.Flag("plain", r.Plain)
-	p.Flag("per_job", r.PerJob)
-	p.table("labels", r.Labels, plain)
-	p.template("template", r.Template, plain)
 	for _, q := range r.Quiet {
 		p.Block("quiet", func() {
 			p.Text("from", q.From)
@@ -87,23 +75,6 @@ func (p *printer) receiver(r *model.ReceiverSpec) {
 			p.Text("timezone", q.Timezone)
 		})
 	}
-}
-
-func (p *printer) destination(r *model.ReceiverSpec) {
-	p.template("url", r.URL.Reveal(), secrets)
-	p.template("secret", r.Secret.Reveal(), secrets)
-	p.template("routing_key", r.RoutingKey.Reveal(), secrets)
-	p.table("headers", r.Headers, secrets)
-	p.Text("server", r.Server)
-	p.Text("tls", r.TLS)
-	p.Text("from", r.From)
-	p.List("to", r.To)
-	p.Text("username", r.Username)
-	p.template("password", r.Password.Reveal(), secrets)
-	p.Text("command", r.Command)
-	p.List("args", r.Args)
-	p.Text("user", r.User)
-	p.table("env", r.Env, secrets)
 }
 
 func (p *printer) executorApp(a *model.ExecutorApp) {

@@ -59,20 +59,9 @@ func (d *decoder) receiver(file *fields, block *hcl.Block) {
 }
 
 func (f *fields) receiverAttributes() model.ReceiverSpec {
-	spec := model.ReceiverSpec{
-		Namespace: f.text("namespace"), On: f.texts("on", false), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
-		GroupFor: f.duration("group_for"), Every: f.duration("every"), Timeout: f.duration("timeout"), Link: f.text("link"),
-		NoOutput: f.flag("no_output"), RepeatInterval: f.duration("repeat_interval"), Language: f.text("language"), Timezone: f.text("timezone"),
-		AllNamespaces: f.flag("all_namespaces"), Except: f.texts("except", false),
-
-		URL: model.Secret(f.text("url")), Secret: model.Secret(f.text("secret")), RoutingKey: model.Secret(f.text("routing_key")),
-		Headers: f.table("headers"), Template: f.text("template"), Mention: f.textOrTexts("mention"), Plain: f.flag("plain"),
-		Labels: f.table("labels"), PerJob: f.flag("per_job"),
-
-		Server: f.text("server"), From: f.text("from"), To: f.textOrTexts("to"), TLS: f.text("tls"),
-		Username: f.text("username"), Password: model.Secret(f.text("password")),
-
-		Command: f.text("command"), Args: f.texts("args", true), Env: f.table("env"), User: f.text("user"),
+	var spec model.ReceiverSpec
+	for _, a := range model.ReceiverAttributes() {
+		f.decodeField(a.Name, a.Field(&spec), a.Max)
 	}
 	if spec.On == nil && !f.failed["on"] {
 		if _, given := f.value("on"); given {
