@@ -68,9 +68,13 @@ func newBundle(root string) (*bundle, error) {
 	if err != nil {
 		return nil, err
 	}
+	kinds, err := receiverKinds()
+	if err != nil {
+		return nil, err
+	}
 	script, err := b.add("src/main.tsx", func(o *esbuild.BuildOptions) {
 		o.Plugins = []esbuild.Plugin{chinese.plugin(root)}
-		o.Splitting, o.Define = true, map[string]string{"WORKER_URL": strconv.Quote("./" + path.Base(worker))}
+		o.Splitting, o.Define = true, map[string]string{"WORKER_URL": strconv.Quote("./" + path.Base(worker)), "RECEIVER_KINDS": kinds}
 	})
 	if err != nil {
 		return nil, err

@@ -1,11 +1,12 @@
 // The attributes that say where a receiver sends its messages. The dialog to add a receiver and its form share them.
 
+import type { ReceiverSpec } from "../../api/schema";
 import { splitList } from "../../edit/lists";
 import { t } from "../../i18n/i18n";
 import { secretValue } from "../access/secretValue";
 
 export interface Attribute {
-  name: "url" | "secret" | "routing_key" | "server" | "from" | "to" | "username" | "password" | "command";
+  name: keyof ReceiverSpec;
   label: string;
   required?: boolean;
   /** Its text is hidden while it is typed. */
@@ -14,20 +15,24 @@ export interface Attribute {
 }
 
 export function destinationOf(kind = ""): Attribute[] {
-  if (kind === "command") return [{ name: "command", label: t("Program"), required: true }];
-  if (kind === "pagerduty") return [{ name: "routing_key", label: t("Routing key"), masked: true, required: true }];
-  if (kind === "email") {
-    return [
-      { name: "server", label: t("Mail server"), placeholder: "mail.example.com:587", required: true },
-      { name: "from", label: t("Sender"), required: true },
-      { name: "to", label: t("Recipients, separated by commas"), required: true },
-      { name: "username", label: t("User name") },
-      { name: "password", label: t("Password"), masked: true },
-    ];
-  }
-  const url: Attribute = { name: "url", label: t("Webhook URL"), required: true };
-  const signs = ["dingtalk", "feishu", "webhook"].includes(kind);
-  return signs ? [url, { name: "secret", label: t("Signing secret"), masked: true }] : [url];
+  const labels: Partial<Record<Attribute["name"], string>> = {
+    url: t("Webhook URL"),
+    secret: t("Signing secret"),
+    routing_key: t("Routing key"),
+    server: t("Mail server"),
+    from: t("Sender"),
+    to: t("Recipients, separated by commas"),
+    username: t("User name"),
+    password: t("Password"),
+    command: t("Program"),
+  };
+  return (RECEIVER_KINDS.find(({ name }) => name === kind)?.destination ?? []).map(({ name, required, secret }) => ({
+    name,
+    label: labels[name] ?? name,
+    required,
+    masked: secret && name !== "url", // a URL is too long to check without seeing it
+    placeholder: name === "server" ? "mail.example.com:587" : undefined,
+  }));
 }
 
 /** The value of an attribute from the text of its field. */

@@ -10,7 +10,7 @@ import { destinationOf, valueOf } from "./destination";
 
 function KindAndDestination() {
   const [kind, setKind] = useState("slack");
-  const kinds = {
+  const titles: Partial<Record<string, string>> = {
     slack: "Slack",
     dingtalk: t("DingTalk"),
     feishu: t("Feishu"),
@@ -24,7 +24,7 @@ function KindAndDestination() {
       <Select
         name="kind"
         label={t("Type")}
-        options={Object.entries(kinds)}
+        options={RECEIVER_KINDS.filter((one) => one.inDialog).map(({ name }) => [name, titles[name] ?? name])}
         value={kind}
         onChange={(event) => setKind(event.currentTarget.value)}
       />
