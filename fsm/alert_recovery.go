@@ -76,7 +76,7 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 	}
 }
 
-// noteDuration adds a run to the job's usual duration. After the first few runs, each run counts as at most twice that
+// noteDuration adds a run to the job's average duration. After the first few runs, each run counts as at most twice that
 // duration, so a job that has become much slower still stands out dozens of runs later.
 func noteDuration(stats *model.JobStats, took model.Duration) {
 	const firstRuns, maxAveraged = 3, 32

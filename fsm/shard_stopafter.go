@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"cmp"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -36,10 +35,7 @@ func setStopAfter(c *change, run *model.Run, s *model.Shard, node *model.Node) {
 // usualStopAfter returns the lower bound that protects a young attempt of a job that usually takes long. It returns 0,
 // which stands for the cluster's default, if the job is too short to need more.
 func (v *View) usualStopAfter(run *model.Run) model.Duration {
-	usual := v.Spec(run).ExpectedDuration
-	if stats := v.Stats(run.JobKey()); stats != nil {
-		usual = cmp.Or(stats.LastTook, usual)
-	}
+	usual := v.Stats(run.JobKey()).UsualDuration(v.Spec(run).ExpectedDuration)
 	if bound := min(usual+usual/2, maxUsualStopAfter); bound > minUsualStopAfter {
 		return bound
 	}

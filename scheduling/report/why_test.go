@@ -68,7 +68,7 @@ func TestWhyOverTime(t *testing.T) {
 	}
 	w.why("a", "", "^a succeeded.*Most recent problem: failed for "+at)
 	w.run("a", model.AttemptSucceeded, 50)
-	w.why("a", "", "Slow: it usually takes 2s")
+	w.why("a", "", "Slow: its long-term average is 2(\\.[0-9]+)?s")
 	w.now += 20 * day
 	w.prune("a")
 	w.why("a", at, "^a failed.*no longer kept.*task main on n1: exit code 7")

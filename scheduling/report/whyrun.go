@@ -7,7 +7,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -16,9 +15,8 @@ const (
 	// maxShards bounds the shards of a run that are asked what they wait for, maxPlaces those whose node is explained.
 	maxShards = 100
 	maxPlaces = 3
-	// A run is slow that takes slowFactor times the median of at least usualRuns, and a second more.
+	// A run is slow if it takes more than slowFactor times its job's average duration, plus a second.
 	slowFactor = 2
-	usualRuns  = 3
 )
 
 // WhyRun explains a run that is kept.
@@ -303,21 +301,12 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 	if r.StartedAt == 0 || r.Retries > 0 || r.Failure.Is(model.CauseRestored) { // its duration says nothing about its work
 		return nil
 	}
-	var usual []model.Time
-	for _, it := range e.state.latest(e.job, scan.LookBack) {
-		if c := e.state.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
-			usual = append(usual, c.EndedAt-c.StartedAt)
-		}
-	}
-	slices.Sort(usual)
-	stats := e.job.Stats
+	average, known := e.job.Stats.AverageDuration()
 	switch end := cmp.Or(r.EndedAt, e.state.Now); {
 	case r.SlowAt != 0 && end > r.SlowAt:
 		return e.causef(causeSlow, "its expected_duration is %s%s", translation.Lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
-	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
-		return e.causef(causeSlow, "it usually takes %s%s", translation.Lasted(0, usual[len(usual)/2]), e.longestTask(r))
-	case stats != nil && stats.Averaged > usualRuns && end-r.StartedAt > model.Time(slowFactor*stats.UsualTook+model.LateAfter):
-		return e.causef(causeSlow, "its long-term average is %s%s", translation.Lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
+	case known && end-r.StartedAt > model.Time(slowFactor*average+model.LateAfter):
+		return e.causef(causeSlow, "its long-term average is %s%s", translation.Lasted(0, model.Time(average)), e.longestTask(r))
 	}
 	return nil
 }

@@ -2,10 +2,10 @@
 // changes. For the part of the range that is in the past, it compares the schedules with the ledger.
 //
 // The effects of pauses, blackouts, calendars, quorum and node eligibility follow from the state. Overlaps and waits
-// for pools and capacity depend on the duration of runs, and are marked as estimates. A run is assumed to last the
-// median duration of its job's last three successes, or otherwise its expected_duration, but no longer than the
-// timeouts of the job and its tasks allow. The forecast ignores unscheduled runs, retries, priorities, max_per_node,
-// and the capacity that later tasks and further shards will use. It therefore underestimates waits.
+// for pools and capacity depend on the duration of runs, and are marked as estimates. A run is assumed to last its
+// job's usual duration (see [model.JobStats.UsualDuration]), but no longer than the timeouts of the job and its tasks
+// allow. The forecast ignores unscheduled runs, retries, priorities, max_per_node, and the capacity that later tasks
+// and further shards will use. It therefore underestimates waits.
 //
 // Specs are decoded only for the rows of the response, and to find the timeouts of at most 10,000 jobs. Each distinct
 // schedule and set of requirements is compiled once per call, and times are counted arithmetically. Work that visits

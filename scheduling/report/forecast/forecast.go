@@ -31,9 +31,8 @@ type forecaster struct {
 	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
 	alone bool
 	// listed has the jobs that the caller may see. The view has all jobs, because they all take room.
-	listed    *catalog.Catalog
-	scope     model.Scope
-	durations map[catalog.ID]samples
+	listed *catalog.Catalog
+	scope  model.Scope
 	// longest caches the results of longestRun.
 	longest map[*model.JobVersion]model.Duration
 	active  map[model.JobKey]*model.Run

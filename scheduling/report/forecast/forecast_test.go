@@ -156,6 +156,12 @@ var futures = map[string]struct {
 		job "d" { expected_duration = "15m"; overlap = "allow"; ` + tenMinutes + ` TASK } }`,
 		nil, []string{"a skipped 3/6 12:10 .*15m", "b waits 5/6", "c replaces 5/6", "d runs 6/6"}},
 	"usual duration": {plainJob, func(l *lab) { l.run("a", noon, 25*minute, 0); l.query.Now = noon.Add(hour) }, []string{"a skipped 4/6 13:10 .*25m"}},
+	"a job that has become slower": {plainJob, func(l *lab) {
+		l.run("a", noon, minute, 0)
+		l.run("a", noon.Add(10*minute), minute, 0)
+		l.run("a", noon.Add(20*minute), 25*minute, 0)
+		l.query.Now = noon.Add(hour)
+	}, []string{"a skipped 4/6 13:10 .*25m"}},
 	"a run that hangs": {plainJob, func(l *lab) {
 		l.run("a", noon, minute, 0)
 		l.run("a", noon.Add(10*minute), 0, 0)

@@ -1,10 +1,8 @@
 package forecast
 
 import (
-	"cmp"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -15,70 +13,21 @@ import (
 // never is the end of what has none that can be foreseen.
 const never = model.Time(math.MaxInt64)
 
-// maxSampled bounds the runs that durations are taken from.
-const maxSampled = 500_000
-
-// samples are the durations of a job's last successes in milliseconds, newest first; 0 where there is none.
-type samples [3]uint32
-
-// add takes the duration of a run that is older than those it has, and reports whether there was room.
-func (s *samples) add(started, ended model.Time) bool {
-	i := slices.Index(s[:], 0)
-	if i < 0 || started == 0 {
-		return false
-	}
-	s[i] = uint32(min(max(ended.Sub(started).Milliseconds(), 1), math.MaxUint32))
-	return true
-}
-
-// readRuns finds the oldest active run of each job, and how long its runs have taken.
+// readRuns finds the oldest active run of each job.
 func (f *forecaster) readRuns() {
 	f.active = map[model.JobKey]*model.Run{}
 	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunRunning}}) {
 		f.active[r.Row.JobKey()] = r.Row
 	}
-	if f.alone { // samplesOf reads them when they are asked for
-		f.durations = map[catalog.ID]samples{}
-		return
-	}
-	f.durations = make(map[catalog.ID]samples, min(f.view.Catalog().Len(), maxSampled))
-	left := cronspec.Budget(maxSampled)
-	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunSucceeded}}) {
-		if !left.Spend(1) {
-			f.note("usual durations are taken from the newest 500,000 runs")
-			break
-		}
-		if s := f.durations[r.Job]; s.add(r.Times[catalog.Started], r.Times[catalog.Ended]) {
-			f.durations[r.Job] = s
-		}
-	}
 }
 
-func (f *forecaster) samplesOf(j *catalog.Job) samples {
-	s, known := f.durations[j.ID]
-	if known || !f.alone {
-		return s
-	}
-	for r := range f.view.RunsBack(j.Key) {
-		if r.State == model.RunSucceeded && s.add(r.StartedAt, r.EndedAt) && s[len(s)-1] != 0 {
-			break
-		}
-	}
-	f.durations[j.ID] = s
-	return s
-}
-
-// usual returns how long a run of the job is taken to last; 0 if that is not known.
+// usual returns how long a run of the job is assumed to last, or 0 if that is not known.
 func (f *forecaster) usual(j *catalog.Job) model.Duration {
-	s := f.samplesOf(j)
-	if s[0] == 0 {
-		if expected := j.Version.Outline().Expected; expected > 0 {
-			return min(expected, f.longestRun(j.Version))
-		}
-		return 0
+	expected := j.Version.Outline().Expected
+	if expected > 0 && j.Stats.UsualDuration(0) == 0 { // longestRun decodes the spec
+		expected = min(expected, f.longestRun(j.Version))
 	}
-	slices.Sort(s[:])
-	return model.Duration(cmp.Or(s[1], s[2])) * model.Duration(time.Millisecond)
+	return j.Stats.UsualDuration(expected)
 }
 
 // endOf returns when an active run is taken to end. One that has lasted far longer than usual, or over a
@@ -185,7 +134,7 @@ func overlapCause(run *model.Run, usual model.Duration) func(*entry) *model.Caus
 			c.Text = fmt.Sprintf("overlap if run %s, started at %s, is still active", run.ID, run.StartedAt.Seconds())
 		}
 		if usual > 0 {
-			c.Text += fmt.Sprintf("; a run usually takes %s", time.Duration(usual))
+			c.Text += fmt.Sprintf("; a run usually takes %s", time.Duration(usual).Truncate(time.Millisecond))
 		}
 		return c
 	}

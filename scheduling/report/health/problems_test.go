@@ -353,7 +353,7 @@ func TestWaitsAreInformationUntilTheyAreOverdue(t *testing.T) {
 func TestATaskThatTakesFarLongerThanUsual(t *testing.T) {
 	c := newClinic(t)
 	c.job("monthly", nil)
-	for i := range minSuccesses {
+	for i := range 3 {
 		end := c.run("monthly", fmt.Sprint("r", i))
 		c.want(anHour)
 		end(model.AttemptSucceeded, "")

@@ -17,11 +17,10 @@ const (
 	maxWaitsSeen = 50_000
 	// maxTasksSeen bounds the tasks and shards of running runs that are searched for failures.
 	maxTasksSeen = 20_000
-	// A task takes unusually long after unusualFactor times the usual duration of its job's runs, but not before
-	// minUnusual. The usual duration is known after minSuccesses successes.
+	// A task takes unusually long after unusualFactor times the average or the usual duration of its job, whichever is
+	// longer, but not before minUnusual.
 	unusualFactor = 10
 	minUnusual    = model.Duration(time.Hour)
-	minSuccesses  = 3
 )
 
 // checkRuns reports the tasks that wait for an approval, a poll or another job's run, and the runs that take too long
@@ -132,10 +131,11 @@ func (h *Health) waitOverdueAt(job model.JobKey, w intendedWait) (at model.Time)
 // unusualAt returns the time from which a task of a job has taken unusually long. It is unset if that is unknown.
 func (h *Health) unusualAt(job model.JobKey, startedAt model.Time) model.Time {
 	stats := h.View.Stats(job)
-	if stats == nil || stats.Averaged < minSuccesses {
+	average, known := stats.AverageDuration()
+	if !known {
 		return 0
 	}
-	return startedAt.Add(max(unusualFactor*max(stats.UsualTook, stats.LastTook), minUnusual))
+	return startedAt.Add(max(unusualFactor*max(average, stats.UsualDuration(0)), minUnusual))
 }
 
 // addWait adds the intended wait of a shard, and reports whether it has one.
@@ -204,7 +204,7 @@ func (h *Health) addLongTask(c *collector, s *model.Shard) bool {
 	}
 	c.add(model.SeverityWarning, func() api.Problem {
 		p := h.problemOfRun(model.ProblemLongTask, h.View.Run(s.RunID), since)
-		p.Text = h.text("task %s of job %s has been running since %s, although the job usually takes %s", s.Task, s.JobKey(), since.Seconds(), translation.Lasted(0, model.Time(stats.UsualTook)))
+		p.Text = h.text("task %s of job %s has been running since %s, although the job takes %s on average", s.Task, s.JobKey(), since.Seconds(), translation.Lasted(0, model.Time(stats.UsualTook)))
 		if unknown {
 			p.Text = h.text("task %s of job %s has been running since %s, and the job does not repeat until it ends", s.Task, s.JobKey(), since.Seconds())
 		}

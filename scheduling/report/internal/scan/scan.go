@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// LookBack is how many outcomes of a job are searched for earlier failures and for its usual duration.
+// LookBack is how many outcomes of a job are searched for earlier failures.
 const LookBack = 200
 
 // JobChooser returns the test of whether a selector chooses a job.

@@ -83,7 +83,7 @@ var chineseProblems = Locale{
 	", and times out at %s":       "，将于 %s 超时",
 	"; the last poll printed: %s": "；最近一次轮询的输出：%s",
 	"task %s of job %s has been running since %s, and the job does not repeat until it ends": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，在它结束之前作业不会重复运行",
-	"task %s of job %s has been running since %s, although the job usually takes %s":         "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
+	"task %s of job %s has been running since %s, although the job takes %s on average":      "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业平均只需 %[4]s",
 
 	"task %s of job %s has failed, and the rest of the run continues":                     "作业 %[2]s 的任务 %[1]s 已失败，该运行的其余部分仍在继续",
 	"%d of %d shards of task %s of job %s have failed, and the rest of the run continues": "作业 %[4]s 的任务 %[3]s 的 %[2]d 个分片中有 %[1]d 个已失败，该运行的其余部分仍在继续",

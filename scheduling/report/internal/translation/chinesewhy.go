@@ -147,7 +147,6 @@ var chineseWhy = Locale{
 	`%sThe command "rota retry %s" would be refused now: %s`:                           "%s命令“rota retry %s”现在会被拒绝：%s",
 	"Last output: %s":                                    "最后输出：%s",
 	"its expected_duration is %s%s":                      "其 expected_duration 为 %s%s",
-	"it usually takes %s%s":                              "通常耗时 %s%s",
 	"its long-term average is %s%s":                      "长期平均耗时 %s%s",
 	"; task %s has taken %s":                             "；任务 %s 已耗时 %s",
 	"no cause was recorded; its node may have been busy": "没有记录原因；所在节点当时可能繁忙",
