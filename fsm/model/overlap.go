@@ -27,7 +27,7 @@ type OverlapPolicy struct {
 }
 
 // To add a policy, add a row, a [Feature] with a row in specFeatures, and a translation in
-// transport/api/glossary/zh.json. Handle a new property in the executor's reconcileGate.
+// transport/api/glossary/zh.json. Handle a new property in [OverlapPolicy.Decide].
 var overlapPolicies = [...]OverlapPolicy{
 	{Name: OverlapAllow},
 	{Name: OverlapForbid, Exclusive: true, Skips: true},
@@ -52,6 +52,44 @@ func OverlapPolicyOf(name string) *OverlapPolicy {
 		}
 	}
 	return &OverlapPolicy{Name: name, Exclusive: true}
+}
+
+// DueRun holds the facts that determine whether a run that is due may start.
+type DueRun struct {
+	// Late is true if its start deadline has passed.
+	Late bool
+	// Blocked is true if a run that it must not overlap is still active.
+	Blocked bool
+	// MayHaveStarted is true if an earlier attempt may have started it. Such a run is never missed or skipped.
+	MayHaveStarted bool
+}
+
+// StartDecision is the result of [OverlapPolicy.Decide].
+type StartDecision int
+
+// Decisions about a run that is due.
+const (
+	DecisionStart StartDecision = iota
+	DecisionMiss
+	DecisionSkip
+	// DecisionReplace means that the run waits while the leader stops the runs that block it.
+	DecisionReplace
+	DecisionWait
+)
+
+// Decide returns what happens to a run that is due. Nodes act on the result, and forecasts predict with it.
+func (p *OverlapPolicy) Decide(run DueRun) StartDecision {
+	switch {
+	case run.Late && !run.MayHaveStarted:
+		return DecisionMiss
+	case !run.Blocked:
+		return DecisionStart
+	case p.Skips && !run.MayHaveStarted:
+		return DecisionSkip
+	case p.Replaces:
+		return DecisionReplace
+	}
+	return DecisionWait
 }
 
 // OverlapPolicy returns the policy that the run follows.

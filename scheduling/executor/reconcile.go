@@ -169,12 +169,13 @@ func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc
 // the gate starts if the earlier runs that it must not overlap have ended (rule 8). If one is active, the overlap
 // policy says whether to skip or wait. A run that may have started is never missed or skipped (rule 20).
 func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
-	switch {
-	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
+	late := run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline
+	switch run.OverlapPolicy().Decide(model.DueRun{Late: late, Blocked: !e.conditionMet(snapshot, run), MayHaveStarted: s.Maybe}) {
+	case model.DecisionMiss:
 		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: !e.hasRoom(s)}, rc)
-	case e.conditionMet(snapshot, run):
+	case model.DecisionStart:
 		e.tryStart(ctx, snapshot, run, s, rc)
-	case run.OverlapPolicy().Skips && !s.Maybe:
+	case model.DecisionSkip:
 		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportSkipped}, rc)
 	default:
 		watch.WatchCondition(run)

@@ -58,7 +58,7 @@ var startMutants = []mutant{
 	{
 		name: "condition", breaks: "a run starts although one that it must not overlap with is active.",
 		promise: "overlap (rules 22, 23).",
-		edits:   []edit{{"scheduling/executor/reconcile.go", `case e.conditionMet(snapshot, run)`, `case e.conditionMet(snapshot, run) || run.StartDeadline == 0`}},
+		edits:   []edit{{"scheduling/executor/reconcile.go", `Blocked: !e.conditionMet(snapshot, run)`, `Blocked: !e.conditionMet(snapshot, run) && run.StartDeadline != 0`}},
 		test:    "^TestForbidSkipsWhileAnotherRunIsActive$", in: "./scheduling/executor",
 	},
 	{

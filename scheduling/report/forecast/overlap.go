@@ -105,18 +105,19 @@ func (f *forecaster) playRuns(s *series, laneAt func(model.Time) *lane, usual mo
 		if due.Skip() != "" {
 			continue
 		}
-		if l.busy <= t || !policy.Exclusive {
+		verdict := model.VerdictSkipped
+		switch policy.Decide(model.DueRun{Blocked: policy.Exclusive && l.busy > t}) {
+		case model.DecisionStart:
 			l.busy = max(l.busy, t.Add(usual))
 			continue
-		}
-		verdict := model.VerdictWaits
-		switch {
-		case policy.Replaces:
+		case model.DecisionReplace:
 			verdict, l.busy = model.VerdictReplaces, t.Add(usual)
-		case policy.Skips, deadline > 0 && l.busy > t.Add(deadline):
-			verdict = model.VerdictSkipped
-		case l.busy < s.to:
-			l.busy = l.busy.Add(usual)
+		case model.DecisionWait: // the run is decided again when the earlier runs have ended
+			if policy.Decide(model.DueRun{Late: deadline > 0 && l.busy > t.Add(deadline)}) == model.DecisionStart {
+				if verdict = model.VerdictWaits; l.busy < s.to {
+					l.busy = l.busy.Add(usual)
+				}
+			}
 		}
 		if found.affected++; found.affected == 1 {
 			found.verdict, found.at = verdict, t
