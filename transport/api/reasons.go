@@ -14,6 +14,8 @@ const (
 	ReasonMissingParam = "missing_param"
 	// ReasonSecured means that TLS is required because the cluster is secured.
 	ReasonSecured = "secured"
+	// ReasonNoCluster means that there is no leader because the agent has not joined or formed a cluster yet.
+	ReasonNoCluster = "no_cluster"
 	// ReasonArchiveGap means that another server may have the run, because this server's archive is incomplete before the
 	// time that the subject gives.
 	ReasonArchiveGap = "archive_gap"

@@ -237,7 +237,7 @@ func TestAgent(t *testing.T) {
 		"not listed":     {cluster{}, Fail, "does not list"},
 		"no leader":      {cluster{nodes: []api.Node{self}, noLeader: time.Now()}, Fail, "no leader since"},
 		"old supervisor": {cluster{nodes: []api.Node{self}, version: api.Version{SupervisorProtocol: supervisor.Version - 1}}, Warn, "systemctl restart rota"},
-		"in no cluster":  {cluster{agentErr: &api.StatusError{Code: api.CodeNoLeader, Message: "this node is in no cluster yet, wait"}}, Fail, "in no cluster yet"},
+		"in no cluster":  {cluster{agentErr: &api.StatusError{Code: api.CodeNoLeader, Reason: api.ReasonNoCluster, Message: "in no cluster yet: it has found a, b"}}, Fail, "it has found a, b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{system: healthy(), running: true, id: "a", cfg: config.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: c.cluster}

@@ -78,7 +78,10 @@ func memberFinding(m *machine, zone *time.Location) Finding {
 	const look = "see the findings below, and journalctl -u rota -n 50"
 	switch {
 	case api.ErrorCode(c.agentErr) == api.CodeNoLeader:
-		why, _, _ := strings.Cut(c.agentErr.Error(), ",") // what follows is for those who wait for an answer
+		why := "the cluster has no leader at the moment" // the rest of the message is advice for a client
+		if reason, _ := api.ErrorReason(c.agentErr); reason == api.ReasonNoCluster {
+			why = c.agentErr.Error()
+		}
 		return fail(look, "the agent is running, but is not participating in the cluster: %s", why)
 	case errors.Is(c.agentErr, api.ErrNoServer): // whose text says to start one
 		return fail("journalctl -u rota -n 50; systemctl restart rota, if it was started with other settings than "+m.file,

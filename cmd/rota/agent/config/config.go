@@ -128,7 +128,7 @@ func (c *Config) complete() error {
 	if c.Name == "" {
 		host, err := os.Hostname()
 		if err != nil {
-			return fmt.Errorf("%w: --name is not set, and the host name cannot be read: %w", ErrBadConfig, err)
+			return badFlag("--name", "is not set, and the host name cannot be read: %w", err)
 		}
 		c.Name = host
 	}
@@ -136,18 +136,18 @@ func (c *Config) complete() error {
 		return err
 	}
 	if err := model.CheckName(c.Name); err != nil {
-		return fmt.Errorf("%w: --name: %w", ErrBadConfig, err)
+		return badFlag("--name", ": %w", err)
 	}
 	if c.DataDir == "" {
-		return fmt.Errorf("%w: --data-dir is missing: give the directory for this node's state, or --dev for a temporary node", ErrBadConfig)
+		return badFlag("--data-dir", "is missing: give the directory for this node's state, or --dev for a temporary node")
 	}
 	dir, err := filepath.Abs(c.DataDir)
 	if err != nil {
-		return fmt.Errorf("%w: --data-dir: %w", ErrBadConfig, err)
+		return badFlag("--data-dir", ": %w", err)
 	}
 	c.DataDir = dir
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: --data-dir %s is a file, but must be a directory", ErrBadConfig, dir)
+		return badFlag("--data-dir", "%s is a file, but must be a directory", dir)
 	}
 	if err := c.checkWorkspaceDir(); err != nil {
 		return err
@@ -156,10 +156,10 @@ func (c *Config) complete() error {
 		return err
 	}
 	if c.BootstrapExpect < 0 || c.BootstrapExpect > 5 {
-		return fmt.Errorf("%w: --bootstrap-expect %d is invalid: use the number of nodes that form the new cluster, 1 to 5, or 0 to join an existing cluster", ErrBadConfig, c.BootstrapExpect)
+		return badFlag("--bootstrap-expect", "%d is invalid: use the number of nodes that form the new cluster, 1 to 5, or 0 to join an existing cluster", c.BootstrapExpect)
 	}
 	if c.Drain < 0 || c.Drain > maxDrain {
-		return fmt.Errorf("%w: --drain %s is out of range: use a duration from 0 to %s", ErrBadConfig, c.Drain, maxDrain)
+		return badFlag("--drain", "%s is out of range: use a duration from 0 to %s", c.Drain, maxDrain)
 	}
 	if err := c.completeOutput(); err != nil {
 		return err
@@ -175,14 +175,14 @@ func (c *Config) complete() error {
 		c.Capacity = autoCapacity(runtime.NumCPU(), total)
 	}
 	if c.Capacity < 1 || c.Capacity > model.MaxWeight {
-		return fmt.Errorf("%w: --capacity %d is out of range: use 1 to %d", ErrBadConfig, c.Capacity, model.MaxWeight)
+		return badFlag("--capacity", "%d is out of range: use 1 to %d", c.Capacity, model.MaxWeight)
 	}
 	return c.checkWords()
 }
 
 func (c *Config) checkXXLJobListen() error {
 	if address, err := netip.ParseAddrPort(c.XXLJobListen); c.XXLJobListen != "" && (err != nil || address.Port() == 0) {
-		return fmt.Errorf("%w: --xxl-job-listen %q is invalid: use an IP address and a port, such as 10.0.0.1:7780, or 0.0.0.0:7780 for all interfaces", ErrBadConfig, c.XXLJobListen)
+		return badFlag("--xxl-job-listen", "%q is invalid: use an IP address and a port, such as 10.0.0.1:7780, or 0.0.0.0:7780 for all interfaces", c.XXLJobListen)
 	}
 	return nil
 }
@@ -190,7 +190,7 @@ func (c *Config) checkXXLJobListen() error {
 func (c *Config) completeMetrics() error {
 	m := &c.Metrics
 	if m.MaxJobs < 0 || m.MaxJobs > metrics.MostJobs {
-		return fmt.Errorf("%w: --metrics-max-jobs %d is out of range: use 0 to %d", ErrBadConfig, m.MaxJobs, metrics.MostJobs)
+		return badFlag("--metrics-max-jobs", "%d is out of range: use 0 to %d", m.MaxJobs, metrics.MostJobs)
 	}
 	return normalise("--metrics-group-label", &m.GroupLabel)
 }
@@ -209,7 +209,7 @@ func (c *Config) normaliseNames() error {
 			return err
 		}
 		if _, twice := labels[key]; twice {
-			return fmt.Errorf("%w: --label %s is given twice, in two forms of Unicode that look the same: give it once", ErrBadConfig, key)
+			return badFlag("--label", "%s is given twice, in two forms of Unicode that look the same: give it once", key)
 		}
 		labels[key] = value
 	}
@@ -219,7 +219,7 @@ func (c *Config) normaliseNames() error {
 
 func normalise(flag string, text *string) error {
 	if !utf8.ValidString(*text) {
-		return fmt.Errorf("%w: %s: %q is not UTF-8: write the name in UTF-8, or in ASCII letters", ErrBadConfig, flag, *text)
+		return badFlag(flag, ": %q is not UTF-8: write the name in UTF-8, or in ASCII letters", *text)
 	}
 	*text = input.Name(*text)
 	return nil
@@ -266,7 +266,7 @@ const maxLabels = 16 << 10
 func (c *Config) checkWords() error {
 	labels, err := json.Marshal(c.Labels)
 	if err != nil || len(labels) > maxLabels {
-		return fmt.Errorf("%w: --label: the labels take %d bytes, at most %d are allowed", ErrBadConfig, len(labels), maxLabels)
+		return badFlag("--label", ": the labels take %d bytes, at most %d are allowed", len(labels), maxLabels)
 	}
 	if err := membership.CheckRoom(c.Name, c.Attributes()); err != nil {
 		return fmt.Errorf("%w: --name, --region and --zone are too long together: %w", ErrBadConfig, err)
@@ -287,22 +287,22 @@ func ofMany(ip net.IP) bool { return ip.IsMulticast() || ip.Equal(net.IPv4bcast)
 func (c *Config) completeAddresses() error {
 	ip := net.ParseIP(c.Bind)
 	if ip == nil {
-		return fmt.Errorf("%w: --bind %q is invalid: use an IP address of this machine", ErrBadConfig, c.Bind)
+		return badFlag("--bind", "%q is invalid: use an IP address of this machine", c.Bind)
 	}
 	if ofMany(ip) {
-		return fmt.Errorf("%w: --bind %s is a multicast or broadcast address: use an address of this machine", ErrBadConfig, c.Bind)
+		return badFlag("--bind", "%s is a multicast or broadcast address: use an address of this machine", c.Bind)
 	}
 	if c.Advertise == "" {
 		if ip.IsUnspecified() {
-			return fmt.Errorf("%w: --bind %s listens on all interfaces: set --advertise to the IP address at which other nodes reach this machine", ErrBadConfig, c.Bind)
+			return badFlag("--bind", "%s listens on all interfaces: set --advertise to the IP address at which other nodes reach this machine", c.Bind)
 		}
 		c.Advertise = c.Bind
 	}
 	if adv := net.ParseIP(c.Advertise); adv == nil || adv.IsUnspecified() || ofMany(adv) {
-		return fmt.Errorf("%w: --advertise %q is invalid: use an IP address at which other nodes reach this machine", ErrBadConfig, c.Advertise)
+		return badFlag("--advertise", "%q is invalid: use an IP address at which other nodes reach this machine", c.Advertise)
 	}
 	if err := membership.CheckJoin(c.Join); err != nil {
-		return fmt.Errorf("%w: --join %w", ErrBadConfig, err)
+		return badFlag("--join", "%w", err)
 	}
 	users := map[int]string{}
 	for _, p := range []struct {
@@ -310,10 +310,10 @@ func (c *Config) completeAddresses() error {
 		port int
 	}{{"--http-port", c.HTTPPort}, {"--rpc-port", c.RPCPort}, {"--gossip-port", c.GossipPort}} {
 		if p.port < 1 || p.port > 65535 {
-			return fmt.Errorf("%w: %s %d is out of range: use 1 to 65535", ErrBadConfig, p.flag, p.port)
+			return badFlag(p.flag, "%d is out of range: use 1 to 65535", p.port)
 		}
 		if other := users[p.port]; other != "" {
-			return fmt.Errorf("%w: %s and %s are both %d: give each its own port", ErrBadConfig, other, p.flag, p.port)
+			return badFlag(other, "and %s are both %d: give each its own port", p.flag, p.port)
 		}
 		users[p.port] = p.flag
 	}
@@ -353,7 +353,7 @@ func (c *Config) OutputDir() string { return filepath.Join(c.DataDir, "output") 
 func (c *Config) level() (slog.Level, error) {
 	var level slog.Level
 	if err := level.UnmarshalText([]byte(c.LogLevel)); err != nil {
-		return 0, c.blameFile(fmt.Errorf("%w: --log-level %q is invalid: use debug, info, warn or error", ErrBadConfig, c.LogLevel))
+		return 0, c.blameFile(badFlag("--log-level", "%q is invalid: use debug, info, warn or error", c.LogLevel))
 	}
 	return level, nil
 }

@@ -39,10 +39,10 @@ func (c *Config) CopiesDir() string { return filepath.Join(c.DataDir, "copies") 
 // checkCopiesBounds refuses a budget within which nothing could be copied.
 func (c *Config) checkCopiesBounds() error {
 	if c.CopiesMaxSize < minOutputSize {
-		return fmt.Errorf("%w: --copies-max-size %d bytes is too small: use 1MiB or more, such as 10GiB", ErrBadConfig, c.CopiesMaxSize)
+		return badFlag("--copies-max-size", "%d bytes is too small: use 1MiB or more, such as 10GiB", c.CopiesMaxSize)
 	}
 	if c.CopiesRate < minCopiesRate {
-		return fmt.Errorf("%w: --copies-rate %d bytes per second is too low: use 64KiB or more, such as 16MiB", ErrBadConfig, c.CopiesRate)
+		return badFlag("--copies-rate", "%d bytes per second is too low: use 64KiB or more, such as 16MiB", c.CopiesRate)
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package config
 
 import (
 	"cmp"
-	"fmt"
 	"path/filepath"
 	"time"
 
@@ -37,10 +36,10 @@ func (c *Config) completeHistory() {
 func (c *Config) checkHistoryBounds() error {
 	const advice = "; to keep jobs out of the archive, give them history { archive = false }"
 	if c.HistoryMaxAge < minHistoryAge {
-		return fmt.Errorf("%w: --history-max-age %s is too short: use 1h or more, such as 400d"+advice, ErrBadConfig, c.HistoryMaxAge)
+		return badFlag("--history-max-age", "%s is too short: use 1h or more, such as 400d"+advice, c.HistoryMaxAge)
 	}
 	if c.HistoryMaxSize < minHistorySize {
-		return fmt.Errorf("%w: --history-max-size %d bytes is too small: use 16MiB or more, such as 10GiB"+advice, ErrBadConfig, c.HistoryMaxSize)
+		return badFlag("--history-max-size", "%d bytes is too small: use 16MiB or more, such as 10GiB"+advice, c.HistoryMaxSize)
 	}
 	return nil
 }

@@ -29,13 +29,13 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	case c.HTTPCert == "" && c.HTTPKey == "":
 		return keys, nil, nil
 	case c.HTTPCert == "" || c.HTTPKey == "":
-		return nil, nil, fmt.Errorf("%w: --http-cert and --http-key must be set together", ErrBadConfig)
+		return nil, nil, badFlag("--http-cert", "and --http-key must be set together")
 	case keys == nil:
-		return nil, nil, c.blameFile(fmt.Errorf(`%w: --http-cert requires a key file: create one with "rota keygen"`, ErrBadConfig))
+		return nil, nil, c.blameFile(badFlag("--http-cert", `requires a key file: create one with "rota keygen"`))
 	}
 	certificate, err := tls.LoadX509KeyPair(c.HTTPCert, c.HTTPKey)
 	if err != nil {
-		return nil, nil, fmt.Errorf("%w: --http-cert %s, --http-key %s: %w", ErrBadConfig, c.HTTPCert, c.HTTPKey, err)
+		return nil, nil, badFlag("--http-cert", "%s, --http-key %s: %w", c.HTTPCert, c.HTTPKey, err)
 	}
 	return keys, &certificate, nil
 }

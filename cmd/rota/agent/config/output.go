@@ -2,7 +2,6 @@ package config
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -33,10 +32,10 @@ func (c *Config) completeOutput() error {
 // them was asked for.
 func (c *Config) CheckOutputBounds() error {
 	if c.OutputMaxAge < minOutputAge {
-		return c.blameFile(fmt.Errorf("%w: --output-max-age %s is too short: use %s or more", ErrBadConfig, c.OutputMaxAge, minOutputAge))
+		return c.blameFile(badFlag("--output-max-age", "%s is too short: use %s or more", c.OutputMaxAge, minOutputAge))
 	}
 	if c.OutputMaxSize < minOutputSize {
-		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes is too small: use %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
+		return c.blameFile(badFlag("--output-max-size", "%d bytes is too small: use %d or more, such as 10GiB", c.OutputMaxSize, minOutputSize))
 	}
 	return c.blameFile(cmp.Or(c.checkCopiesBounds(), c.checkHistoryBounds()))
 }

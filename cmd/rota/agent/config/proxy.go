@@ -1,7 +1,6 @@
 package config
 
 import (
-	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -18,19 +17,19 @@ func proxySchemes() []string { return []string{"http", "https", "socks5"} }
 func (c *Config) checkProxy() error {
 	for _, entry := range c.NoProxy {
 		if strings.TrimSpace(entry) == "" || strings.Contains(entry, "://") || strings.ContainsFunc(entry, unicode.IsControl) {
-			return fmt.Errorf("%w: --no-proxy %q: use a host name, a domain such as .example.com, an IP address or a network such as 192.0.2.0/24", ErrBadConfig, entry)
+			return badFlag("--no-proxy", "%q: use a host name, a domain such as .example.com, an IP address or a network such as 192.0.2.0/24", entry)
 		}
 	}
 	if c.Proxy == "" {
 		if len(c.NoProxy) > 0 {
-			return fmt.Errorf("%w: --no-proxy has no effect without a proxy: set proxy, or remove this setting", ErrBadConfig)
+			return badFlag("--no-proxy", "has no effect without a proxy: set proxy, or remove this setting")
 		}
 		return nil
 	}
 	u, err := url.Parse(c.Proxy)
 	if err != nil || !slices.Contains(proxySchemes(), u.Scheme) || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-		return fmt.Errorf("%w: --proxy is not a valid proxy URL: use the form http://[USER:PASSWORD@]HOST:PORT, with the scheme http, https or socks5, "+
-			"and percent-encode special characters in the password", ErrBadConfig)
+		return badFlag("--proxy", "is not a valid proxy URL: use the form http://[USER:PASSWORD@]HOST:PORT, with the scheme http, https or socks5, "+
+			"and percent-encode special characters in the password")
 	}
 	return nil
 }

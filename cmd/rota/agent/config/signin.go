@@ -67,7 +67,7 @@ func (o *OIDCConfig) provider() *httpapi.OIDC {
 func (c *Config) checkSignIn() error {
 	longest := time.Duration(model.MaxSessionLifetime)
 	if c.SessionLifetime != 0 && (c.SessionLifetime < time.Minute || c.SessionLifetime > longest) {
-		return fmt.Errorf("%w: --session-lifetime %s is out of range: use 1m to %dd", ErrBadConfig, c.SessionLifetime, longest/(24*time.Hour))
+		return badFlag("--session-lifetime", "%s is out of range: use 1m to %dd", c.SessionLifetime, longest/(24*time.Hour))
 	}
 	if c.OIDC != nil {
 		if err := c.OIDC.provider().Validate(); err != nil {
@@ -86,7 +86,7 @@ func (c *Config) trustedProxies() ([]netip.Prefix, error) {
 			network, err = ip.Unmap().Prefix(ip.Unmap().BitLen())
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%w: --trusted-proxy %q is invalid: use an IP address, or a network such as 192.0.2.0/24", ErrBadConfig, given)
+			return nil, badFlag("--trusted-proxy", "%q is invalid: use an IP address, or a network such as 192.0.2.0/24", given)
 		}
 		networks = append(networks, network)
 	}

@@ -2,7 +2,6 @@ package config
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"strings"
 
@@ -19,7 +18,7 @@ const maxTokenFile = 4 << 10
 func (c *Config) completeRole() error {
 	if !c.Worker {
 		if c.TokenFile != "" {
-			return fmt.Errorf("%w: --token-file is for workers: add --worker, or leave it out. A server joins with the cluster's key file", ErrBadConfig)
+			return badFlag("--token-file", "is for workers: add --worker, or leave it out. A server joins with the cluster's key file")
 		}
 		return c.completeAddresses()
 	}
@@ -37,7 +36,7 @@ func (c *Config) completeRole() error {
 		{"the output_store block", c.OutputStore != nil, serverOnly}, {"--xxl-job-listen", c.XXLJobListen != "", serverOnly},
 	} {
 		if setting.set {
-			return fmt.Errorf("%w: %s %s", ErrBadConfig, setting.name, setting.problem)
+			return badFlag(setting.name, "%s", setting.problem)
 		}
 	}
 	_, err := c.Servers()
@@ -47,11 +46,11 @@ func (c *Config) completeRole() error {
 // Servers returns the servers that a worker connects to first.
 func (c *Config) Servers() (membership.ServerList, error) {
 	if len(c.Join) == 0 {
-		return membership.ServerList{}, fmt.Errorf("%w: --join is missing: a worker needs the address of at least one server", ErrBadConfig)
+		return membership.ServerList{}, badFlag("--join", "is missing: a worker needs the address of at least one server")
 	}
 	list, err := membership.ParseServerList(c.Join, DefaultHTTPPort)
 	if err != nil {
-		return list, fmt.Errorf("%w: --join %w", ErrBadConfig, err)
+		return list, badFlag("--join", "%w", err)
 	}
 	return list, nil
 }
@@ -60,11 +59,11 @@ func (c *Config) Servers() (membership.ServerList, error) {
 // no file.
 func (c *Config) JoinToken(enrolled bool) (model.TokenText, error) {
 	if c.TokenFile == "" && !enrolled {
-		return model.TokenText{}, fmt.Errorf(`%w: --token-file is missing: a new worker needs a file with the token that "rota token create NAME --role worker" has printed`, ErrBadConfig)
+		return model.TokenText{}, badFlag("--token-file", `is missing: a new worker needs a file with the token that "rota token create NAME --role worker" has printed`)
 	}
 	token, err := readToken(c.TokenFile)
 	if err != nil && !(enrolled && errors.Is(err, fs.ErrNotExist)) {
-		return token, c.blameFile(fmt.Errorf("%w: --token-file %s: %s", ErrBadConfig, c.TokenFile, model.ProblemOf(err)))
+		return token, c.blameFile(badFlag("--token-file", "%s: %s", c.TokenFile, model.ProblemOf(err)))
 	}
 	return token, nil
 }

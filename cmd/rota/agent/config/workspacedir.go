@@ -2,7 +2,6 @@ package config
 
 import (
 	"cmp"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -25,13 +24,13 @@ func (c *Config) checkWorkspaceDir() (err error) {
 		return nil
 	}
 	if c.WorkspaceDir, err = filepath.Abs(c.WorkspaceDir); err != nil {
-		return fmt.Errorf("%w: --workspace-dir: %w", ErrBadConfig, err)
+		return badFlag("--workspace-dir", ": %w", err)
 	}
 	if info, err := os.Stat(c.WorkspaceDir); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: --workspace-dir %s is a file, but must be a directory", ErrBadConfig, c.WorkspaceDir)
+		return badFlag("--workspace-dir", "%s is a file, but must be a directory", c.WorkspaceDir)
 	}
 	if strings.HasPrefix(c.DataDir+"/", strings.TrimSuffix(c.WorkspaceDir, "/")+"/") {
-		return fmt.Errorf("%w: --workspace-dir %s contains the data directory: use a separate directory", ErrBadConfig, c.WorkspaceDir)
+		return badFlag("--workspace-dir", "%s contains the data directory: use a separate directory", c.WorkspaceDir)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package oidc
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,11 +28,11 @@ func (g *Group) validate() error {
 	token := model.Token{
 		ID: name, Name: name, Digest: model.TokenDigest(""), Role: g.Role, Namespaces: g.Namespaces, Users: g.Users, Isolated: g.Isolated, Jobs: g.Jobs,
 	}
-	if err := token.Validate(); err != nil {
-		_, reason, _ := strings.Cut(err.Error(), "token "+name+": ")
-		return fmt.Errorf("group %q: %s", g.Name, reason)
+	err := token.Validate()
+	if bad, ok := errors.AsType[*model.TokenError](err); ok {
+		return fmt.Errorf("group %q: %s", g.Name, bad.Problem)
 	}
-	return nil
+	return err
 }
 
 // roles lists the roles of people, from the most rights to the fewest.

@@ -87,7 +87,8 @@ func (a *Pipeline) outside(err error) error {
 	if why == "" || !errors.Is(err, transport.ErrNoLeader) || errors.Is(err, model.ErrUnknownFate) {
 		return err
 	}
-	return respond.NewError(http.StatusServiceUnavailable, api.CodeNoLeader, "this node is in no cluster yet: "+why)
+	body := api.ErrorBody{Code: api.CodeNoLeader, Reason: api.ReasonNoCluster, Message: "this node is in no cluster yet: " + why}
+	return &respond.Error{Status: http.StatusServiceUnavailable, Body: body}
 }
 
 // ForwardError answers a request that could not be forwarded: the OnError of

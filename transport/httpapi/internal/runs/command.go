@@ -69,7 +69,8 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, e
 		return nil, nil, err
 	}
 	if errs := spec.Validate(); len(errs) > 0 {
-		return nil, nil, fmt.Errorf("%w: %s", model.ErrInvalid, strings.TrimPrefix(errs[0].Error(), fmt.Sprintf("task %q ", commandTask)))
+		errs[0].Path = strings.TrimPrefix(errs[0].Path, fmt.Sprintf("task %q ", commandTask))
+		return nil, nil, fmt.Errorf("%w: %s", model.ErrInvalid, errs[0].Error())
 	}
 	var usable []*model.Node
 	if cmd.Start.Selection, usable, err = placement.Select(v, spec, selection); err != nil {

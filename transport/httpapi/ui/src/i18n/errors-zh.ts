@@ -143,6 +143,7 @@ const byReason: Record<string, string> = {
   unknown_route: "节点不支持此请求；请刷新页面，或升级节点",
   secured: "集群已启用安全模式；请使用 HTTPS",
   archive_gap: "未找到该运行。此服务器在 {subject} 之前的归档不完整，其他服务器可能有它",
+  no_cluster: "此节点尚未加入任何集群（{message}）",
 };
 
 /** The sentence for an error's reason, or else for its code. An error from a newer node may keep its English message. */
