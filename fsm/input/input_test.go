@@ -85,6 +85,8 @@ func TestJSONNamesThePlace(t *testing.T) {
 		`{"items":{}}`:                                      "line 1: items: expected an array, but this is an object",
 		`{"off":"no"}`:                                      "line 1: off: expected true or false, but this is a string",
 		`{"texts":{"a":{}}}`:                                "line 1: texts.a: expected a string, but this is an object",
+		`{"texts":{"0":true}}`:                              "line 1: texts.0: expected a string, but this is a bool",
+		`{"count":1.5}`:                                     "line 1: count: expected a whole number within the allowed range, but this is a number 1.5",
 		`[]`:                                                "line 1: expected an object, but this is an array",
 		"{\n\"items\": }":                                   "line 2: invalid JSON: invalid character '}' looking for beginning of value",
 		`{"items":[`:                                        "line 1: invalid JSON: the input ends in the middle of a value",
@@ -100,7 +102,7 @@ func TestJSONNamesThePlace(t *testing.T) {
 		`{"texts":{"\ud800":""}}`:                         `line 1: texts: one of its keys: \ud800 is half of a surrogate pair: write both halves, as in \ud83d\ude00, or the character itself`,
 		"{\"items\":[{\"name\":\"a\",\n\"name\":\"a\"}]}": `line 2: items[0]: the key "name" appears twice in one object: remove one of them`,
 		`{"name":"a","n\u0061me":"b"}`:                    `line 1: the key "name" appears twice in one object: remove one of them`,
-		`{"name":"a","NAME":"b"}`:                         `line 1: the key "name" appears twice in one object: remove one of them`,
+		`{"name":"a","NAME":"b"}`:                         `line 1: the key "NAME" appears twice in one object: remove one of them`,
 		`{"texts":{"a":"1","a":"2"}}`:                     `line 1: texts: the key "a" appears twice in one object: remove one of them`,
 		`{"raw":{"a":{"b":1,"b":1}}}`:                     `line 1: raw.a: the key "b" appears twice in one object: remove one of them`,
 

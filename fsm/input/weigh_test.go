@@ -45,9 +45,9 @@ func FuzzWeigh(f *testing.F) {
 		if !json.Valid([]byte(text)) {
 			return
 		}
-		w := &weigher{walker: walker{text: []byte(text)}, left: maxDecoded}
-		if w.weigh(reflect.TypeFor[*heavy]()); w.left >= 0 && strings.TrimSpace(text[w.at:]) != "" {
-			t.Errorf("stopped at byte %d", w.at)
+		w := &weigher{lenientDecoder([]byte(text)), maxDecoded}
+		if w.weigh(reflect.TypeFor[*heavy]()); w.left >= 0 && strings.TrimSpace(text[w.InputOffset():]) != "" {
+			t.Errorf("stopped at byte %d", w.InputOffset())
 		}
 	})
 }
