@@ -22,11 +22,11 @@ type Release string
 // FirstRelease is the oldest released version.
 const FirstRelease Release = "9a86477fbbbf6dc3433be89340a795078458e712"
 
-// Release040 is version 0.4.0, the newest release from which a running node cannot be upgraded directly.
-const Release040 Release = "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142"
+// Release050 is version 0.5.0, the newest release from which a running node cannot be upgraded directly.
+const Release050 Release = "22dbd48de563a4f2a4cdaf50229f1d34276a944e"
 
 // LatestRelease is the newest released version.
-const LatestRelease Release = "22dbd48de563a4f2a4cdaf50229f1d34276a944e"
+const LatestRelease Release = "3656e3cc5e4a03263aebc9988586b9c3b4102e43"
 
 // errNoHistory: the sources are not in a git repository that has the released commit.
 var errNoHistory = errors.New("the released program cannot be built")

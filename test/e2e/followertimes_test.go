@@ -106,17 +106,17 @@ func TestFollowersUseTheZoneOfTheirUpstreamJobs(t *testing.T) {
 	f.run("", "logs print", 0, "time=2026-02-10T09:00:00+09:00")
 }
 
-// upgradedWith applies a job file and runs some commands with the latest release, and then upgrades its server.
+// upgradedWith applies a job file and runs some commands with version 0.5.0, and then upgrades its server.
 func upgradedWith(t *testing.T, jobs string, commands ...string) followerCLI {
 	t.Helper()
-	released, program := latest.Program(t), filepath.Join(t.TempDir(), "rota")
+	released, program := release050.Program(t), filepath.Join(t.TempDir(), "rota")
 	cluster.Install(t, released, program)
 	f := followerCLI{t, cluster.Start(t, cluster.Options{Nodes: 1, Program: program})}
 	node, file := f.c.Nodes[0], filepath.Join(t.TempDir(), "jobs.hcl")
 	cluster.Eventually(t, settleWithin, "the release's format", func() error {
 		s, err := node.Client().Settings(t.Context(), api.Read{})
-		if err == nil && s.Format != latest.format {
-			err = errCount{s.Format, latest.format}
+		if err == nil && s.Format != release050.format {
+			err = errCount{s.Format, release050.format}
 		}
 		return err
 	})
@@ -137,8 +137,8 @@ func upgradedWith(t *testing.T, jobs string, commands ...string) followerCLI {
 	return f
 }
 
-// Followers that the latest release has stored keep their noted successes and their behavior until their files are applied.
-func TestFollowersOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
+// Followers that version 0.5.0 has stored keep their noted successes and their behavior until their files are applied.
+func TestFollowersOfVersion050SurviveTheUpgrade(t *testing.T) {
 	t.Parallel()
 	f := upgradedWith(t, fmt.Sprintf(tokyoJobs, ""), "pause report", "run early --wait --time 2026-03-01")
 	exported := f.run("", "export", 0, `after_when = "all"`, `"UTC"`)

@@ -45,7 +45,7 @@ job "provision" {
 func TestFailuresOfTheReleaseAreMadeUpAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	e := &estate{t: t, released: latest.Program(t), bin: t.TempDir(), c: cluster.New(t, cluster.Options{Nodes: 1})}
+	e := &estate{t: t, released: release050.Program(t), bin: t.TempDir(), c: cluster.New(t, cluster.Options{Nodes: 1})}
 	node := e.c.Nodes[0]
 	start := func(program string, format int) {
 		e.released = program
@@ -69,7 +69,7 @@ func TestFailuresOfTheReleaseAreMadeUpAfterAnUpgrade(t *testing.T) {
 	if err := os.WriteFile(jobs, []byte(strings.ReplaceAll(releasedFailures, "DIR", dir)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	start(latest.Program(t), latest.format)
+	start(release050.Program(t), release050.format)
 	e.rota(0, "apply", jobs)
 	e.rota(1, "backfill", "billing", "--from", "2020-01-01", "--to", "2020-01-03", "--wait")
 	e.rota(1, "run", "provision", "--param", "customer=acme", "--wait")

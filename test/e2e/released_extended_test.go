@@ -45,7 +45,7 @@ func (e *estate) storeExtended() {
 func (e *estate) checkExtended() {
 	e.t.Helper()
 	for _, job := range e.applyFile(cluster.Binary(e.t), extendedFile).Items {
-		if job.Changed && !getsNewDefaults[job.Job.Name] {
+		if job.Changed && !e.getsNewDefaults(job.Job.Name) {
 			e.t.Errorf("applying %s again changes the job %s", extendedFile, job.Job)
 		}
 	}

@@ -42,7 +42,7 @@ job "steps" {
 func TestIncrementalLoadsKeepTheirValuesInAnUpgrade(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	e := &estate{t: t, released: latest.Program(t), bin: t.TempDir(), c: cluster.New(t, cluster.Options{Nodes: 1})}
+	e := &estate{t: t, released: release050.Program(t), bin: t.TempDir(), c: cluster.New(t, cluster.Options{Nodes: 1})}
 	node := e.c.Nodes[0]
 	start := func(program string, format int) {
 		e.released = program
@@ -68,7 +68,7 @@ func TestIncrementalLoadsKeepTheirValuesInAnUpgrade(t *testing.T) {
 			}
 		}
 	}
-	start(latest.Program(t), latest.format)
+	start(release050.Program(t), release050.format)
 	e.rota(0, "apply", write("first.hcl", strings.ReplaceAll(releasedLoads, "runs = 1", "runs = 2")))
 	e.rota(0, "apply", write("jobs.hcl", releasedLoads))
 	load(0, 1, 0)

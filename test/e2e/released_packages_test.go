@@ -42,4 +42,4 @@ func TestReleasedClientPackage(t *testing.T) {
 }
 
 // undocumented lists the names that were removed from the client. Only rota itself used them.
-var undocumented = []string{"CheckOptions", "DeclarationWarnings"}
+var undocumented = []string{"HeaderLogSelected"}

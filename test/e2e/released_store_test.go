@@ -191,8 +191,11 @@ func (e *estate) greet(program string) string {
 	return strings.TrimSpace(r.Stdout)
 }
 
-// getsNewDefaults has the jobs that change when their files are applied again, because they rely on a default that has changed.
-var getsNewDefaults = map[string]bool{"follower": true, "slices": true, "failing": true, "deploy": true, "unseal": true}
+// getsNewDefaults reports whether a job changes when its file is applied again, because it relies on a default that has
+// changed since the release.
+func (e *estate) getsNewDefaults(job string) bool {
+	return !e.release.has(model.FeatureScripts) && slices.Contains([]string{"follower", "slices", "failing", "deploy", "unseal"}, job)
+}
 
 // finish has everything that was going on come to its end, and judges it.
 func (e *estate) finish() {
@@ -202,7 +205,7 @@ func (e *estate) finish() {
 		e.t.Errorf("the idempotency key of run %s started run %s", e.greeted, again)
 	}
 	for _, job := range e.apply(cluster.Binary(e.t), "second").Items {
-		if job.Changed && !getsNewDefaults[job.Job.Name] {
+		if job.Changed && !e.getsNewDefaults(job.Job.Name) {
 			e.t.Errorf("the same file, applied again, changes the job %s", job.Job)
 		}
 	}

@@ -216,9 +216,6 @@ func metricTypes(t *testing.T, c *cluster.Cluster) map[string]string {
 	return kinds
 }
 
-// needsUpgradeStep matches the errors for which the changelog has a step.
-var needsUpgradeStep = regexp.MustCompile(`Missing (after_when|run_if_stopped)`)
-
 // TestReleasedFiles: job files that the released program reads mean the same, and its
 // settings are known.
 func TestReleasedFiles(t *testing.T) {
@@ -226,7 +223,7 @@ func TestReleasedFiles(t *testing.T) {
 	r := latest
 	released, sources := r.Program(t), r.Sources(t)
 	var files []string
-	for _, pattern := range []string{"scheduling/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
+	for _, pattern := range []string{"scheduling/language/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
 		found, err := filepath.Glob(filepath.Join(sources, pattern))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(found), err)
@@ -239,9 +236,6 @@ func TestReleasedFiles(t *testing.T) {
 			t.Fatalf("the released program and %s: %v", filepath.Base(file), err)
 		}
 		after, err := exec.Command(cluster.Binary(t), "validate", "-o", "json", file).Output()
-		if exit, ok := errors.AsType[*exec.ExitError](err); ok && needsUpgradeStep.Match(append(exit.Stderr, after...)) {
-			continue
-		}
 		if err == nil {
 			err = kept(question{}, decoded(before), decoded(after))
 		}
@@ -249,7 +243,7 @@ func TestReleasedFiles(t *testing.T) {
 			t.Errorf("%s: %v", filepath.Base(file), err)
 		}
 	}
-	config, err := os.ReadFile(filepath.Join(sources, "cmd/rota/agent/internal/config/file.go"))
+	config, err := os.ReadFile(filepath.Join(sources, "cmd/rota/agent/config/file.go"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,15 +26,17 @@ var releases = []release{
 	{cluster.FirstRelease, 2},
 	{"f4a0ae80889e15c0fabda215c8654e617f56c3c0", 7},
 	{"6d4aea95bd4defc32e2854ce5461f969636149f0", 8},
-	belowFloor,
+	{"85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", 9},
+	release050,
 	latest,
 }
 
 var (
+	release050 = release{cluster.Release050, 10}
 	// belowFloor is the newest release that is older than model.MinVersion.
-	belowFloor = release{cluster.Release040, 9}
+	belowFloor = release050
 	// latest is the only release with which the current program must work together.
-	latest = release{cluster.LatestRelease, 10}
+	latest = release{cluster.LatestRelease, 11}
 )
 
 // extended reports whether the release has key files, tokens, secrets, receivers, calendars, bulk pauses and backups. Its

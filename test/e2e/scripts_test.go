@@ -27,8 +27,8 @@ job "program" {
 }
 `
 
-// Scripts that the latest release has stored keep their behavior until their files are applied.
-func TestScriptsOfTheLatestReleaseSurviveTheUpgrade(t *testing.T) {
+// Scripts that version 0.5.0 has stored keep their behavior until their files are applied.
+func TestScriptsOfVersion050SurviveTheUpgrade(t *testing.T) {
 	t.Parallel()
 	f := upgradedWith(t, scriptJobs)
 	behaveAsBefore := func() {
