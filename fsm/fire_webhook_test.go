@@ -9,7 +9,7 @@ import (
 
 func TestHeldCallsAndSharingWaitForTheirFormat(t *testing.T) {
 	l := emptyLab(t)
-	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.MinFormat})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.FeatureHeldCalls.Format() - 1})
 	s := spec("deploy", 0)
 	s.Triggers = []model.Trigger{{Kind: model.TriggerCall}}
 	l.put(s)

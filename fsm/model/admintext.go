@@ -23,7 +23,6 @@ func (l NodeLoad) WithoutAdminText() NodeLoad {
 	if l.Findings != nil {
 		l.Findings = &NodeFindings{Errors: slices.Clone(l.Findings.Errors), Expiries: l.Findings.Expiries}
 		for i := range l.Findings.Errors {
-			l.Findings.Errors[i].separateAdminDetail()
 			hide(&l.Findings.Errors[i].AdminDetail)
 		}
 	}

@@ -8,11 +8,10 @@ import (
 
 func TestAdminDetailIsHiddenWhateverTheWording(t *testing.T) {
 	reworded := NodeError{Kind: NodeErrorFence, Text: "node n1: no fence"}.WithCause(errors.New("ipmi -P hunter2"))
-	released := NodeError{Kind: NodeErrorReload, Text: "the reload was refused: password hunter2"} // as a 0.5.0 node reports it
 	public := NodeError{Kind: NodeErrorStorage, Text: "no output"}.WithCause(errors.New("read-only"))
-	load := NodeLoad{Findings: &NodeFindings{Errors: []NodeError{reworded, released, public}}}
+	load := NodeLoad{Findings: &NodeFindings{Errors: []NodeError{reworded, public}}}
 	shown := load.WithoutAdminText()
-	for i, want := range []string{"node n1: no fence: " + hiddenAdminText, "the reload was refused: " + hiddenAdminText, "no output: read-only"} {
+	for i, want := range []string{"node n1: no fence: " + hiddenAdminText, "no output: read-only"} {
 		if got := shown.Errors()[i].Message(); got != want {
 			t.Errorf("others get %q, want %q", got, want)
 		}

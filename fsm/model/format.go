@@ -16,9 +16,9 @@ const (
 	Format = 12
 	// MinFormat is the oldest format in which this program works together with others. It still applies a log of any
 	// older format, but raises the format before it writes anything else.
-	MinFormat = 10
+	MinFormat = 11
 	// MinVersion is the release that introduced MinFormat.
-	MinVersion = "0.5.0"
+	MinVersion = "0.6.0"
 )
 
 // BelowFloor reports whether the log format is older than [MinFormat]. That is also so on a node that has not replayed its

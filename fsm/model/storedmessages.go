@@ -62,13 +62,6 @@ func HideStoredAdminText(message string) string {
 	return storedAdminText().ReplaceAllString(message, "$1: "+hiddenAdminText)
 }
 
-// separateAdminDetail fills AdminDetail in the report of a 0.5.0 node, which has that detail after the first colon of Text.
-func (e *NodeError) separateAdminDetail() {
-	if e.AdminDetail == "" && e.hasAdminText() {
-		e.Text, e.AdminDetail, _ = strings.Cut(e.Text, ": ")
-	}
-}
-
 // IsCancelledOnRequest reports whether a person has cancelled the run, even if that was recorded before log format 11.
 // c may be nil.
 func (c *Cause) IsCancelledOnRequest() bool {

@@ -83,9 +83,7 @@ func (b *builder) build() {
 	add(b, Key{Kind: kindSettings}, sources{settings}, func() *model.Settings { return settingsForWorker(settings) })
 	add(b, Key{Kind: kindSelf}, sources{self}, func() *model.Node { return nodeForWorker(self) })
 	for s := range v.Held() {
-		if !b.wouldStartWithoutInputs(self, s) {
-			b.addHeld(s)
-		}
+		b.addHeld(s)
 	}
 	for s := range v.replica.AwaitedFrom(v.node) {
 		if !holds(v.node, s) {
@@ -93,16 +91,6 @@ func (b *builder) build() {
 		}
 	}
 	b.addWorkspaces()
-}
-
-// wouldStartWithoutInputs reports whether a worker of the previous release would start an attempt although this server cannot
-// decrypt its parameters or items. That worker ignores the error, so the attempt is withheld from it.
-func (b *builder) wouldStartWithoutInputs(worker *model.Node, s *model.Shard) bool {
-	if worker == nil || model.FeatureSealedValues.InFormat(worker.Format) || s.State != model.ShardArmed {
-		return false
-	}
-	run := b.view.Run(s.RunID)
-	return run != nil && (run.Masked != nil && run.Masked.Error != "" || b.view.Share(s).Error != "")
 }
 
 // addShard adds a shard with its run and its definition. The run is nil if it no longer exists.

@@ -154,27 +154,3 @@ func FuzzInstall(f *testing.F) {
 		}
 	})
 }
-
-func TestAnOlderWorkerGetsNoAttemptWhoseItemsCannotBeDecrypted(t *testing.T) {
-	for format, want := range map[int]int{model.MinFormat: 0, model.Format: 1} {
-		state := fsmtest.New(t)
-		state.Register(now, other, 1, 100)
-		state.Enroll(now, worker, format, model.DefaultNamespace)
-		spec := fsmtest.Spec("job")
-		spec.Tasks = []model.Task{{Name: "list", Command: "x"}, {Name: "each", Command: "x", DependsOn: []string{"list"}, Shards: &model.Shards{ItemsFrom: "list"}}}
-		state.Put(now, spec)
-		state.Do(model.OpStartRun, fsm.StartRun{At: now, ID: "r", Job: spec.Key()})
-		armPending(state, other)
-		state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: other, Incarnation: 1, Reports: []fsm.AttemptReport{{
-			AttemptRef: model.AttemptRef{RunID: "r", Task: "list", Attempt: 1}, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now,
-			ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Listed: true, Items: []string{""},
-			Masked: &model.MaskedOutput{Items: []string{"(redacted)"}, SealedItems: []byte("under a lost key")},
-		}}})
-		armPending(state, worker)
-		s := NewSlice(worker)
-		install(t, s, NewFeed(worker, source).Next(state.Store.Read(), new(Cache)))
-		if got := len(slices.Collect(s.Read().Held())); got != want {
-			t.Errorf("a worker of format %d holds %d shards, want %d", format, got, want)
-		}
-	}
-}

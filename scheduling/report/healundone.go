@@ -311,8 +311,6 @@ func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
 		return cmp.Or(p.whyFullLoad(*t), why), p.state.markDoneCommand(runID, reloads)
 	case m.RunID == "":
 		return p.whyFullLoad(*t), ""
-	case !p.state.Settings().Supports(model.FeatureResumingHeals):
-		return p.state.text("a heal can resume runs only after all servers have been upgraded"), "rota retry " + m.RunID + " --update"
 	default:
 		t.resumes = m.RunID
 	}

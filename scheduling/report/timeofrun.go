@@ -31,9 +31,6 @@ func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	}
 	due := table.ForRunTime(cmd.Time)
 	cmd.Moved = due.Moved()
-	if !s.Settings().Supports(model.FeatureDoneRule) {
-		return nil
-	}
 	cmd.Schedules = table.SchedulesAt(due.Time)
 	t := fsm.BackfillTime{Time: due.Time, Jitter: due.Jitter()}
 	if due.Time == 0 {

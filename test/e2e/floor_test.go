@@ -53,15 +53,16 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 	if job, err := e.last.Client().Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "slices"}, 0); err != nil || job.Paused {
 		t.Errorf("the refused client has paused the job, or the job cannot be read: %v", err)
 	}
-	e.wantResult(current, e.last, "version --agent", 0, "log formats 1 to 9")
+	e.wantResult(current, e.last, "version --agent", 0, "log formats 1 to 10")
 
 	e.startWith(e.worker, current)
-	wantInLog(t, e.worker, "older than "+model.MinVersion, "upgrade the servers first")
+	wantInLog(t, e.worker, "older than version "+model.MinVersion, "upgrade the servers first")
+	e.worker.Gone()
 
 	logged := len(e.out.Log())
 	e.startWith(e.out, current)
-	wantInLog(t, e.out, "with log format 9", "needs log format 10", "Stop all servers")
-	e.wantResult(current, e.out, "health", 2, "with log format 9", "Stop all servers")
+	wantInLog(t, e.out, "with log format 10", "needs log format 11", "Stop all servers")
+	e.wantResult(current, e.out, "health", 2, "with log format 10", "Stop all servers")
 	nodes, err := e.last.Client().AllNodes(t.Context())
 	if err != nil || slices.ContainsFunc(nodes, func(n api.Node) bool { return !n.Worker && n.Format != belowFloor.format }) {
 		t.Errorf("the new server has registered with the old leader: %v, %+v", err, nodes)
@@ -99,7 +100,7 @@ func TestNewServersGetNoVoteInAnOldCluster(t *testing.T) {
 	e.wantResult(released, first, "health", 0, "1 of 1 voters")
 	for _, n := range strays {
 		n.Start()
-		wantInLog(t, n, "needs log format 10")
+		wantInLog(t, n, "needs log format 11")
 	}
 	// The servers that join later get their votes no earlier than the others would.
 	for _, n := range later {
@@ -143,7 +144,7 @@ func TestADeadServerBlocksTheFloor(t *testing.T) {
 		cluster.Install(t, current, e.program(n))
 		n.Start()
 	}
-	reason := []string{"the log has format 9", "server " + dead.Name + " is unreachable", "rota node remove " + dead.Name}
+	reason := []string{"the log has format 10", "server " + dead.Name + " is unreachable", "rota node remove " + dead.Name}
 	stateOf := func(n *cluster.Node) cluster.State {
 		state, err := n.State(t.Context())
 		if err != nil {
@@ -207,22 +208,4 @@ func TestTheFirstReleaseReturnsFromBelowTheFloor(t *testing.T) {
 	for _, n := range survivors {
 		e.wantResult(old, n, "nodes -o json", 0, `"left"`)
 	}
-}
-
-// TestAnOlderLeaderGetsNoJobFiles covers a leader that would store a job without the defaults that its file relies on,
-// whether it gets the request directly or from an upgraded server.
-func TestAnOlderLeaderGetsNoJobFiles(t *testing.T) {
-	t.Parallel()
-	old, current, file := latest.Program(t), cluster.Binary(t), writeFile(t, goodFile)
-	c := cluster.Start(t, cluster.Options{Nodes: 3, Program: old})
-	e, leader := &estate{t: t, c: c}, c.Leader()
-	upgraded := c.Nodes[(slices.Index(c.Nodes, leader)+1)%len(c.Nodes)]
-	upgraded.Stop()
-	upgraded.Use(current)
-	upgraded.Start()
-	for _, n := range []*cluster.Node{leader, upgraded} {
-		e.wantResult(current, n, "plan "+file, 1, "upgrade the servers first")
-		e.wantResult(current, n, "apply "+file, 1, "upgrade the servers first")
-	}
-	e.wantResult(old, upgraded, "apply "+file, 0, "created")
 }

@@ -67,7 +67,7 @@ func (n upgradedNode) waitFormat(want int) {
 
 func TestReloadRefusesOldAgent(t *testing.T) {
 	t.Parallel()
-	for version, release := range map[string]cluster.Release{"0.2.0": releases[1].Release, "0.3.0": releases[2].Release, "0.4.0": cluster.Release040} {
+	for version, release := range map[string]cluster.Release{"0.2.0": releases[1].Release, "0.3.0": releases[2].Release, "0.4.0": releases[3].Release, "0.5.0": cluster.Release050} {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
 			_, n := startRelease(t, release, "")
@@ -76,12 +76,12 @@ func TestReloadRefusesOldAgent(t *testing.T) {
 	}
 }
 
-// TestReloadIsRefusedUntilEveryStepIsTaken follows the messages from version 0.4.0 to the current program.
+// TestReloadIsRefusedUntilEveryStepIsTaken follows the messages from version 0.5.0 to the current program.
 func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	t.Parallel()
 	next := cluster.LatestRelease.Program(t)
-	c, n := startRelease(t, cluster.Release040, cluster.NewKeyFile(t))
-	n.waitFormat(9)
+	c, n := startRelease(t, cluster.Release050, cluster.NewKeyFile(t))
+	n.waitFormat(10)
 	token := filepath.Join(t.TempDir(), "token")
 	cluster.Eventually(t, settleWithin, "a join token", func() error {
 		r := c.CLIOf(n.program, n.Node, "token", "create", "workers", "--role", "worker", "--namespace", "*")
@@ -94,22 +94,22 @@ func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	worker.Use(n.program)
 	worker.Start()
 	c.WaitWorkers(worker.Node)
-	worker.wantRefusal("the running agent is version 0.4.0")
+	worker.wantRefusal("the running agent is version 0.5.0")
 
-	c.CLIOf(next, n.Node, "upgrade", "hold", "--data-dir", n.Dir, "--format", "9")
+	c.CLIOf(next, n.Node, "upgrade", "hold", "--data-dir", n.Dir, "--format", "10")
 	n.reloadTo(next)
 	c.WaitReady()
-	n.wantRefusal("its cluster still writes log format 9")
+	n.wantRefusal("its cluster still writes log format 10")
 
 	c.CLIOf(next, n.Node, "upgrade", "release", "--data-dir", n.Dir)
 	n.waitFormat(model.MinFormat)
-	n.wantRefusal("the running supervisor is version 0.4.0")
+	n.wantRefusal("the running supervisor is version 0.5.0")
 
 	cluster.Install(t, next, n.program)
 	n.Restart()
 	c.WaitReady()
 	c.WaitWorkers(worker.Node)
-	n.wantRefusal("first upgrade these workers to 0.5.0: w1")
+	n.wantRefusal("first upgrade these workers to 0.6.0: w1")
 
 	worker.reloadTo(next)
 	cluster.Eventually(t, settleWithin, "the upgraded worker", func() error {
@@ -119,7 +119,7 @@ func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 		}
 		return err
 	})
-	worker.wantRefusal("the running supervisor is version 0.4.0")
+	worker.wantRefusal("the running supervisor is version 0.5.0")
 	n.reloadTo(cluster.Binary(t))
 	n.waitFormat(model.Format)
 }

@@ -50,7 +50,7 @@ func TestPackageRefusesOldNode(t *testing.T) {
 		const state = "sha256sum /usr/bin/rota; pgrep --exact rota"
 		before := m.Run(state)
 		out, err := m.Try(installCommand(m, newer))
-		if want := "the running agent is version 0.1.0, but rota v1.1.0 needs 0.5.0 or later"; err == nil || !strings.Contains(out, want) {
+		if want := "the running agent is version 0.1.0, but rota v1.1.0 needs 0.6.0 or later"; err == nil || !strings.Contains(out, want) {
 			t.Errorf("the installation on %s ends with %v, and lacks %q:\n%s", name, err, want, out)
 		}
 		if !byRPM(m) && !strings.Contains(out, "a reload of that same version") {

@@ -14,11 +14,11 @@ func releasedPackage(t *testing.T, release cluster.Release) string {
 	return cluster.OnlyFile(t, cluster.Dist(t, release.Sources(t), "v0.9.0", "FORMATS=deb", "SOURCE_DATE_EPOCH=1767222000"), "*.deb")
 }
 
-// TestUpgradeIsRefusedUntilEveryStepIsTaken follows the package's messages from version 0.4.0 to the current one. A job
+// TestUpgradeIsRefusedUntilEveryStepIsTaken follows the package's messages from version 0.5.0 to the current one. A job
 // must keep running through each refusal.
 func TestUpgradeIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	long(t)
-	old, next, current := releasedPackage(t, cluster.Release040), releasedPackage(t, cluster.LatestRelease), currentPackage(t)
+	old, next, current := releasedPackage(t, cluster.Release050), releasedPackage(t, cluster.LatestRelease), currentPackage(t)
 	onEach(t, []guest.Image{guest.Debian13}, func(t *testing.T, g *guest.Guest) {
 		install(t, g, old)
 		g.Copy(t, current, "current.deb")
@@ -39,16 +39,16 @@ func TestUpgradeIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 			}
 			g.Run(t, "test $("+findLongJob+") = "+job)
 		}
-		wantRefusal("the running agent is version 0.4.0")
+		wantRefusal("the running agent is version 0.5.0")
 
 		waitFor(t, g, "rota upgrade hold")
 		install(t, g, next)
-		waitFor(t, g, "rota upgrade | grep 'log format 9'")
-		wantRefusal("its cluster still writes log format 9")
+		waitFor(t, g, "rota upgrade | grep 'log format 10'")
+		wantRefusal("its cluster still writes log format 10")
 
 		g.Run(t, "rota upgrade release")
-		waitFor(t, g, "rota upgrade | grep 'log format 10'")
-		wantRefusal("the running supervisor is version 0.4.0")
+		waitFor(t, g, "rota upgrade | grep 'log format 11'")
+		wantRefusal("the running supervisor is version 0.5.0")
 
 		g.Run(t, "systemctl restart rota")
 		wantText(t, "the output of dpkg", g.Run(t, "dpkg -i current.deb"), "jobs go on")
@@ -77,35 +77,4 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 	s.waitWorking(t, servers...)
 	s.judge(t)
-}
-
-// TestUpgradeIsRefusedWithUnsafeSettings upgrades the previous release with each setting that it has accepted and that is
-// now refused: first by replacing the program, and then with the package. A job must keep running through each refusal.
-func TestUpgradeIsRefusedWithUnsafeSettings(t *testing.T) {
-	long(t)
-	old, current := releasedPackage(t, cluster.LatestRelease), currentPackage(t)
-	onEach(t, []guest.Image{guest.Debian13}, func(t *testing.T, g *guest.Guest) {
-		g.Copy(t, current, "current.deb")
-		g.Copy(t, jobsFile, "jobs.hcl")
-		g.Run(t, `sed -n '/^job "long"/,/^}/p' jobs.hcl >long.hcl; dpkg-deb --extract current.deb current`)
-		for _, c := range []struct{ flags, omitted, reason, fix string }{
-			{"--open", "key_file", "there is no key file", `key_file = "none"`},
-			{"", "job_user", "job_user is not set", `job_user = "root"`},
-		} {
-			install(t, g, old)
-			g.Run(t, fmt.Sprintf("rota init %s --machines %s; sed -i '/^%s/d' /etc/rota/agent.hcl; systemctl start rota", c.flags, addresses([]*guest.Guest{g}), c.omitted))
-			waitFor(t, g, "rota apply long.hcl")
-			g.Run(t, "rota run long")
-			job := waitFor(t, g, findLongJob)
-			g.Run(t, "mv /usr/bin/rota /usr/bin/rota.old; cp current/usr/bin/rota /usr/bin/rota; systemctl reload rota || true")
-			waitFor(t, g, "journalctl --unit rota | grep '"+c.reason+"'")
-			g.Run(t, "mv /usr/bin/rota.old /usr/bin/rota; rota version --agent | grep v0.9.0")
-			wantText(t, "the output of dpkg", g.Run(t, "if dpkg -i current.deb 2>&1; then exit 1; fi"), c.reason, c.fix)
-
-			g.Run(t, "echo '"+c.fix+"' >>/etc/rota/agent.hcl")
-			wantText(t, "the output of dpkg", g.Run(t, "dpkg -i current.deb"), "jobs go on")
-			g.Run(t, "test $("+findLongJob+") = "+job)
-			g.Run(t, "systemctl stop rota; dpkg --purge rota; rm -rf /etc/rota /var/lib/rota")
-		}
-	})
 }

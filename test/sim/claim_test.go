@@ -43,7 +43,6 @@ func TestDueWorkLeavesAFailedNode(t *testing.T) {
 		"a server loses power": {Options{}, powerOff, 1, 6 * time.Second},
 		"a worker is cut off":  {Options{Workers: 2}, cutOff, 1, 3 * time.Second},
 		"a worker loses power": {Options{Workers: 2}, powerOff, 1, 3 * time.Second},
-		"an old supervisor":    {Options{Workers: 2, OldSupervisors: true}, cutOff, 1, 3 * time.Second},
 	}
 	for name, tt := range sampled(t, cases, "a server is cut off", "a worker loses power") {
 		t.Run(name, func(t *testing.T) {

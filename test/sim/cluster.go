@@ -37,8 +37,6 @@ type Options struct {
 	// Formats are the log formats that the nodes announce, where they are not the
 	// newest.
 	Formats map[string]int
-	// OldSupervisors makes every node announce a supervisor whose stop_after cannot grow.
-	OldSupervisors bool
 	// Regions has the region of each node that has one, by name.
 	Regions map[string]string
 	// ClocksOff is how far every wall clock is off when its agent starts.

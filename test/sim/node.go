@@ -140,7 +140,7 @@ func (n *Node) seams() agent.Seams {
 	return agent.Seams{
 		Build: api.Version{Version: "sim"}, Format: c.opts.Formats[n.Name], Logger: slog.New(&traceHandler{logHandler{node: n.Name, t: c.t}, c.Trace}),
 		Wall: func() time.Time { return time.Now().Add(time.Duration(n.offset.Load())) }, Mono: n.mono, Timing: &c.Timing,
-		Dial: c.Net.dialer(n.IP, n.dead), ItemsDir: n.dir, FixedStopAfter: c.opts.OldSupervisors,
+		Dial: c.Net.dialer(n.IP, n.dead), ItemsDir: n.dir,
 		Boot: func() (string, time.Duration, error) {
 			return strconv.FormatInt(n.booted.Load(), 10), time.Duration(n.mono()), nil
 		},

@@ -153,13 +153,12 @@ func TestTheWaitFollowsTheAge(t *testing.T) {
 		own, expected   time.Duration
 		age, stopsAfter time.Duration
 	}{
-		"young":            {age: 5 * time.Second, stopsAfter: 30 * time.Second},
-		"short job":        {expected: 20 * time.Second, age: 5 * time.Second, stopsAfter: 30 * time.Second},
-		"long job":         {expected: time.Hour, age: 5 * time.Second, stopsAfter: 2 * time.Minute},
-		"old":              {age: 90 * time.Second, stopsAfter: 90 * time.Second},
-		"very old":         {age: 11 * time.Minute, stopsAfter: 10 * time.Minute},
-		"own stop_after":   {own: 30 * time.Second, age: 90 * time.Second, stopsAfter: 30 * time.Second},
-		"older supervisor": {opts: Options{OldSupervisors: true}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
+		"young":          {age: 5 * time.Second, stopsAfter: 30 * time.Second},
+		"short job":      {expected: 20 * time.Second, age: 5 * time.Second, stopsAfter: 30 * time.Second},
+		"long job":       {expected: time.Hour, age: 5 * time.Second, stopsAfter: 2 * time.Minute},
+		"old":            {age: 90 * time.Second, stopsAfter: 90 * time.Second},
+		"very old":       {age: 11 * time.Minute, stopsAfter: 10 * time.Minute},
+		"own stop_after": {own: 30 * time.Second, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 	}
 	for name, tt := range sampled(t, cases, "young", "old", "short job", "long job") {
 		t.Run(name, func(t *testing.T) {

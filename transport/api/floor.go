@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -36,13 +37,13 @@ func (c *Client) checkBeforeWrite(ctx context.Context, r request) error {
 	return nil // the request itself meets any other problem, and reports it
 }
 
-// checkAgent checks the version of the agent that has sent a response. An agent that sends HeaderAgentFormat is new
-// enough, and any other is asked once.
+// checkAgent checks the version of the agent that has sent a response. If its HeaderAgentFormat is missing or too
+// old, the agent is asked for its version.
 func (c *Client) checkAgent(ctx context.Context, r request, response http.Header) error {
 	if c.accepted.Load() || r.path == versionPath || response.Get(nodeHeader) == "" {
 		return nil
 	}
-	if response.Get(HeaderAgentFormat) == "" {
+	if format, _ := strconv.Atoi(response.Get(HeaderAgentFormat)); format < model.MinFormat { // 0 without the header
 		switch v, err := c.Version(ctx); {
 		case ErrorCode(err) == CodeForbidden: // the token may only start a job, which every version does correctly
 		case err != nil:

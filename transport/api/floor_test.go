@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -28,8 +29,9 @@ func TestTheAgentsVersionIsCheckedOnce(t *testing.T) {
 		requests string
 	}{
 		"a read of an old agent":     {model.MinFormat - 1, read, true, "settings version settings version"},
+		"a read without the header":  {model.BaseFormat, read, true, "settings version settings version"},
 		"a write to an old agent":    {model.MinFormat - 1, write, true, "healthz version healthz version"},
-		"a write to version 0.5.0":   {model.MinFormat, write, false, "healthz version end end"},
+		"a write at the floor":       {model.MinFormat, write, false, "healthz end end"},
 		"a read of a current agent":  {model.Format, read, false, "settings settings"},
 		"a write to a current agent": {model.Format, write, false, "healthz end end"},
 	} {
@@ -37,8 +39,8 @@ func TestTheAgentsVersionIsCheckedOnce(t *testing.T) {
 		c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
 			requests = append(requests, path.Base(r.URL.Path))
 			w.Header().Set("X-Rota-Node", "n1")
-			if tt.format > model.MinFormat {
-				w.Header().Set(api.HeaderAgentFormat, "11")
+			if tt.format > model.BaseFormat {
+				w.Header().Set(api.HeaderAgentFormat, strconv.Itoa(tt.format))
 			}
 			json.NewEncoder(w).Encode(api.Version{Version: "v0.4.0", LogFormat: tt.format})
 		})

@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -147,9 +146,6 @@ const OlderLeaderAdvice = "the leader runs an older version of rota, which would
 // ofOlderLeader explains the refusal of a field that this package has written.
 func ofOlderLeader(err error) error {
 	if reason, _ := ErrorReason(err); reason == ReasonUnknownField {
-		if strings.Contains(err.Error(), "min_format") {
-			return fmt.Errorf("%w: %s", ErrOldAgent, OlderLeaderAdvice)
-		}
 		return fmt.Errorf("%w: the leader runs a version of rota that does not know it; upgrade every node, then repeat this", err)
 	}
 	return err

@@ -11,9 +11,6 @@ const (
 	HeaderLogOffset = "X-Rota-Log-Offset"
 )
 
-// HeaderLogSelected confirms that lines, since and grep were applied. Clients of version 0.5.0 require it.
-const HeaderLogSelected = "X-Rota-Log-Selected"
-
 // LogLines is a part of an attempt's output, in the form that format=lines returns.
 type LogLines struct {
 	// Lines lists the lines in time order.

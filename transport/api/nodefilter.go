@@ -25,8 +25,7 @@ const (
 	MaxListedWorkers = 20
 )
 
-// NodeFilter selects the nodes that match all of its fields. The zero value selects all nodes. Versions of rota that
-// predate workers ignore it.
+// NodeFilter selects the nodes that match all of its fields. The zero value selects all nodes.
 type NodeFilter struct {
 	// Role is NodeRoleServer or NodeRoleWorker.
 	Role   string

@@ -11,7 +11,7 @@ import (
 
 // RunPart selects a part of a run, which may have thousands of tasks and shards. The zero value selects the whole run.
 //
-// A server of the previous release responds with the whole run. [Run.Partial] shows whether anything was omitted.
+// [Run.Partial] shows whether anything was omitted.
 type RunPart struct {
 	// Task omits the other tasks.
 	Task string

@@ -17,28 +17,17 @@ func TestClientsBelowTheFloorAreRefused(t *testing.T) {
 		header []string
 		want   int
 	}{
-		"version 0.4.0":      {"/v1/jobs", []string{api.HeaderClientFormat, "9"}, http.StatusConflict},
+		"version 0.5.0":      {"/v1/jobs", []string{api.HeaderClientFormat, "10"}, http.StatusConflict},
 		"version 0.3.0":      {"/v1/jobs", []string{"User-Agent", "rota", "Accept", "application/json"}, http.StatusConflict},
 		"asks for a version": {"/v1/version", []string{api.HeaderClientFormat, "9"}, http.StatusOK},
-		"version 0.5.0":      {"/v1/jobs", []string{api.HeaderClientFormat, "10"}, http.StatusOK},
+		"version 0.6.0":      {"/v1/jobs", []string{api.HeaderClientFormat, "11"}, http.StatusOK},
 		"a webhook of rota":  {"/v1/jobs", []string{"User-Agent", "rota"}, http.StatusOK},
 		"another program":    {"/v1/jobs", []string{"Accept", "application/json"}, http.StatusOK},
 	} {
 		rec := w.call("GET", c.path, nil, c.header...)
-		namesVersions := strings.Contains(rec.Body.String(), "older than version 0.5.0, and the cluster runs version 1.2.3")
+		namesVersions := strings.Contains(rec.Body.String(), "older than version 0.6.0, and the cluster runs version 1.2.3")
 		if rec.Code != c.want || namesVersions != (c.want != http.StatusOK) {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
-		}
-	}
-}
-
-func TestAnOlderClientLearnsThatItCannotSendFalse(t *testing.T) {
-	w, job := newWorld(t), spec("a")
-	job.Tasks = append(job.Tasks, model.Task{Name: "next", Command: "true", DependsOn: []string{job.Tasks[0].Name}, RunIf: model.RunIfAllDone})
-	for format, want := range map[string]bool{"10": true, "11": false} {
-		rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{job}}, api.HeaderClientFormat, format)
-		if rec.Code != http.StatusUnprocessableEntity || strings.Contains(rec.Body.String(), "too old to send") != want {
-			t.Errorf("format %s: %d %s", format, rec.Code, rec.Body)
 		}
 	}
 }

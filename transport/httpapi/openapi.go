@@ -31,15 +31,14 @@ func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 
 // answerHeaders describes the response headers that are specific to this API.
 var answerHeaders = map[string]parameter{
-	transport.NodeHeader:  {"", "The name of the responding node, percent-encoded."},
-	api.HeaderIndex:       {uint64(0), "A log index. The response includes all changes up to this index."},
-	api.HeaderLogAttempt:  {0, "The number of the attempt whose output is returned."},
-	api.HeaderLogSize:     {int64(0), "The number of bytes that have been written to the requested streams so far."},
-	api.HeaderLogSelected: {"", "Set to true if the node applied the parameter lines, since or grep."},
-	api.HeaderLogOffset:   {int64(0), "The byte offset at which the returned part of a single stream begins."},
-	api.HeaderLogMissing:  {"", "The reason why some of the output is missing from the response."},
-	logs.LogSourceHeader:  {"", "The source of the output: node, copy, or tail if only the replicated last 4 KiB remain."},
-	"Retry-After":         {0, "The number of seconds to wait before repeating the request."},
+	transport.NodeHeader: {"", "The name of the responding node, percent-encoded."},
+	api.HeaderIndex:      {uint64(0), "A log index. The response includes all changes up to this index."},
+	api.HeaderLogAttempt: {0, "The number of the attempt whose output is returned."},
+	api.HeaderLogSize:    {int64(0), "The number of bytes that have been written to the requested streams so far."},
+	api.HeaderLogOffset:  {int64(0), "The byte offset at which the returned part of a single stream begins."},
+	api.HeaderLogMissing: {"", "The reason why some of the output is missing from the response."},
+	logs.LogSourceHeader: {"", "The source of the output: node, copy, or tail if only the replicated last 4 KiB remain."},
+	"Retry-After":        {0, "The number of seconds to wait before repeating the request."},
 }
 
 // newDocument makes the OpenAPI document of the routes that are not between nodes alone.

@@ -203,7 +203,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/runs/{id}/logs", auth.Runners, a.logs.RunLogs,
 			about{"Get the output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log lines since:log grep ignore_case", none(),
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).
-					with(api.HeaderLogAttempt, logs.LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
+					with(api.HeaderLogAttempt, logs.LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset)}},
 		{"GET", "/v1/runs/{id}/matches", auth.Runners, a.logs.SearchRun,
 			about{"Search the output of the attempts that a run has kept", "grep:run ignore_case task:matches stream since:log page_token", none(), jsonBody[api.RunMatches]()}},
 		{"POST", "/v1/runs/{id}/cancel", auth.Runners, a.runs.ChangeAs(auth.AsOwner, a.runs.CancelRun),

@@ -79,7 +79,7 @@ func TestOmittedSettings(t *testing.T) {
 	}{
 		"a partial request": {nil, `"remove_dead_after":"1h",` + newer, `"token_rate":null`, `"remove_dead_after":"1h","raft_timeout":"2s"`},
 		"an empty request":  {nil, `"token_rate":50`, ``, `"token_rate":50`},
-		"a request of rota": {[]string{api.HeaderClientFormat, "10"}, newer, `"token_rate":50`, `"token_rate":50`},
+		"a request of rota": {[]string{api.HeaderClientFormat, "11"}, newer, `"token_rate":50`, `"token_rate":50`},
 	} {
 		w := newWorld(t)
 		w.lenient = true

@@ -49,9 +49,6 @@ type Seams struct {
 	Isolation string
 	// Podman: the process manager can run containers.
 	Podman bool
-	// FixedStopAfter lets a simulation imitate a node of version 0.5.0 under an older supervisor, whose stop_after
-	// does not grow with the age of an attempt.
-	FixedStopAfter bool
 	// ItemsDir is where scripts and the items of shards are written for their processes; /dev/shm if empty.
 	ItemsDir string
 	// Format is the log format that the node announces; model.Format if zero.

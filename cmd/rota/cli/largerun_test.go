@@ -49,7 +49,6 @@ func TestOutputOfShardsIsRequestedTogether(t *testing.T) {
 					}
 					text := fmt.Sprintf("<shard 0%s>\n", r.URL.Query().Get("shard"))
 					if r.URL.Query().Has("grep") {
-						w.Header().Set(api.HeaderLogSelected, "true")
 						answer(200, api.LogLines{Lines: []api.LogLine{{Stream: "stdout", Text: text}}})(w, r)
 						return
 					}

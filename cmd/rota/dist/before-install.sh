@@ -8,8 +8,8 @@ supervisor=$(systemctl show --property MainPID --value rota.service 2>/dev/null)
 [ "${supervisor:-0}" != 0 ] || exit 0
 
 # These are model.MinVersion and model.MinFormat.
-min_version=0.5.0
-min_format=10
+min_version=0.6.0
+min_format=11
 # build.sh fills this in.
 version=@VERSION@
 
@@ -42,25 +42,6 @@ is_worker() {
   tr '\0' '\n' <"/proc/$supervisor/cmdline" | grep -Eqx -- '--worker(=true)?' || [ "$(setting worker)" = true ]
 }
 
-# Refuses the settings that Config.CheckAccess refuses.
-check_access() {
-  key_file=$(setting key_file | grep . || tr '\0' '\n' <"/proc/$supervisor/environ" | sed -n 's/^ROTA_KEY_FILE=//p')
-  if [ -z "$key_file" ] && [ -e /etc/rota/cluster.key ]; then key_file=/etc/rota/cluster.key; fi
-  if grep -Eq '^Uid:[[:space:]]+[0-9]+[[:space:]]+0[[:space:]]' "/proc/$supervisor/status" && [ -z "$(setting job_user)" ]; then
-    if is_worker || [ "${key_file:-none}" != none ]; then
-      refuse "job_user is not set, so tasks that name no user run as root, and can read this node's keys.
-rota: Add job_user = \"rota\" to $settings, or job_user = \"root\" to keep running them as root."
-    fi
-  fi
-  case $(setting bind) in
-  "" | 127.* | ::1 | ::ffff:127.*) ;;
-  *)
-    [ -n "$key_file" ] || is_worker || refuse "there is no key file, so anyone who can reach this node can run programs on it.
-rota: Secure the cluster as \"rota secure\" explains, or add key_file = \"none\" to $settings to keep it open."
-    ;;
-  esac
-}
-
 is_old() { [ "${1:-$min_format}" -lt "$min_format" ]; }
 
 refuse() { # REASON
@@ -77,6 +58,7 @@ refuse_old() { # PROCESS FORMAT STEP
   7) release=0.2.0 ;;
   8) release=0.3.0 ;;
   9) release=0.4.0 ;;
+  10) release=0.5.0 ;;
   *) release=0.1.0 ;;
   esac
   refuse "the running $1 is version $release, but rota $version needs $min_version or later.
@@ -120,6 +102,3 @@ if is_old "$supervisor_format"; then
   refuse_old supervisor "$supervisor_format" "Restart the service first, which stops the jobs on this node:
 rota:   rota node maintenance $(uname -n) --wait && systemctl restart rota && rota node ready $(uname -n)"
 fi
-
-# A newer agent has refused such settings when it started, and refuses them at a reload.
-if [ "$agent_format" = "$min_format" ]; then check_access; fi

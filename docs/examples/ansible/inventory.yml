@@ -1,7 +1,7 @@
 ---
 all:
   vars:
-    rota_version: 0.6.0
+    rota_version: 0.7.0
 
 rota:
   hosts:

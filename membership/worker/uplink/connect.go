@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -167,7 +166,7 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 	s := &session{conn: wire.NewConn(secure, wire.IdleIntervals*u.cfg.Interval), addr: addr}
 	release := context.AfterFunc(ctx, s.conn.Close)
 	s.conn.Send(wire.KindHello, u.hello(known.Cluster))
-	err = cmp.Or(s.readWelcome(), u.checkVersion(&s.server))
+	err = s.readWelcome()
 	if !release() || err != nil {
 		s.conn.Close()
 		return nil, cmp.Or(err, ctx.Err())
@@ -181,15 +180,6 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 		return nil, errRecovered
 	}
 	return s, nil
-}
-
-// checkVersion refuses a server that is older than model.MinVersion.
-func (u *Uplink) checkVersion(server *wire.Welcome) error {
-	if server.ServersIndex != 0 {
-		return nil
-	}
-	return &wire.Refusal{Reason: fmt.Sprintf("server %s runs a version older than %s, but this worker runs version %s: upgrade the servers first",
-		server.ServerName, model.MinVersion, u.cfg.Worker.Version)}
 }
 
 // errRecovered ends the agent, and its supervisor starts another. The log indexes in the slice and in the lease may be

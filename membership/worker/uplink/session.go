@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync/atomic"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
@@ -142,5 +143,18 @@ func (u *Uplink) install(s *session, update *nodestate.Update) error {
 		u.cfg.Logger.Error("a server has sent this worker invalid data about its work; switching to another server", "server", s.server.ServerName, "error", err)
 		return err
 	}
-	return nil
+	return u.checkFloor(s)
+}
+
+// checkFloor stops the worker if it has joined a cluster whose log format is below the floor. Only a leader of an older
+// release registers a worker there. A slice from before this agent's registration proves nothing, because its server may
+// still be replaying the log.
+func (u *Uplink) checkFloor(s *session) error {
+	v, worker := u.cfg.Slice.Read(), &u.cfg.Worker
+	if self := v.Self(); self == nil || self.Incarnation != worker.Incarnation || !v.Settings().BelowFloor() {
+		return nil
+	}
+	return &wire.Refusal{Final: true, Reason: fmt.Sprintf("server %s writes log format %d, which is older than version %s, but this worker runs version %s: "+
+		"put the previous program back, or upgrade the servers first and then start this worker again",
+		s.server.ServerName, v.Settings().Format, model.MinVersion, worker.Version)}
 }

@@ -69,7 +69,7 @@ type Welcome struct {
 	Cluster    string `codec:"c"`
 	// Servers are the HTTP addresses of all servers.
 	Servers []string `codec:"s"`
-	// ServersIndex is like Servers.Index. It is 0 only if the server is older than model.MinVersion.
+	// ServersIndex is like Servers.Index.
 	ServersIndex uint64 `codec:"si,omitempty"`
 }
 

@@ -10,8 +10,9 @@ import (
 const (
 	// Version is the version of the protocol. Raise it with every addition. An agent must then work without that
 	// addition under the supervisor of the previous release, and tell the operator to restart the service.
-	Version = 10
-	// MinVersion is the oldest version under which an agent runs. It is that of release 0.5.0.
+	Version = 11
+	// MinVersion is the oldest version under which an agent runs. Release 0.6.0 announces it, and so does
+	// 0.5.0, which lacks some additions. An agent cannot tell them apart, so it must work under both.
 	MinVersion = 10
 )
 

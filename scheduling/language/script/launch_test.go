@@ -56,33 +56,11 @@ func TestALongScriptStarts(t *testing.T) {
 	}
 }
 
-func TestPortableScriptsBehaveAlike(t *testing.T) {
-	for _, c := range launches {
-		spec := jobOf(shellTask("", c.code))
-		Portable(spec)
-		got := run(t, spec, map[string]string{"run.id": "7"})
-		if task := spec.Tasks[0]; strings.Contains(task.Shell, " ") || task.ScriptReferences != "" || len(spec.Validate()) > 0 {
-			t.Errorf("version 0.5.0 cannot run %+v", task)
-		}
-		if strings.TrimSpace(got.stdout) != c.stdout || (got.status == 0) != (c.status == 0) {
-			t.Errorf("%q: %+v", c.code, got)
-		}
-	}
-}
-
-func TestAPortableScriptCanGetAnotherReference(t *testing.T) {
-	spec := jobOf(shellTask("", "echo ${run.id}"))
-	Portable(spec)
-	spec.Tasks[0].Command += " ${params.v}"
+func TestAReferenceGetsAVariableThatTheTaskDoesNotUse(t *testing.T) {
+	spec := jobOf(shellTask("", "echo $ROTA_VALUE_1 ${params.v}"))
+	spec.Tasks[0].Env = map[string]string{"ROTA_VALUE_1": "${run.id}"}
 	if got := run(t, spec.WithDefaults(), map[string]string{"run.id": "7", "params.v": "a"}); got.stdout != "7 a\n" {
 		t.Errorf("%+v", got)
-	}
-}
-
-func TestPortableKeepsTheLimitsOnValues(t *testing.T) {
-	spec := jobOf(shellTask("", "ssh host load ${params.v}"))
-	if Portable(spec); !spec.Tasks[0].HasScriptReferences() || spec.Tasks[0].ScriptReferences != model.ReferencesQuoted {
-		t.Errorf("%+v", spec.Tasks[0])
 	}
 }
 

@@ -48,7 +48,7 @@ func newTemplate(task *model.Task) (*template, error) {
 			continue
 		}
 		if variables[span.Text] == "" {
-			for isTaken := true; isTaken; { // Portable leaves such names in the task's Env
+			for isTaken := true; isTaken; { // a job that was stored during an upgrade to 0.6.0 has such names in Env
 				number++
 				variables[span.Text] = fmt.Sprintf("ROTA_VALUE_%d", number)
 				_, isTaken = task.Env[variables[span.Text]]

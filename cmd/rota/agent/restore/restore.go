@@ -90,7 +90,7 @@ func (b *Restorer) Restore(ctx context.Context, r io.Reader, opt model.RestoreOp
 	if err != nil {
 		return nil, 0, err
 	}
-	hasArchive := from.Archive != nil && !opt.NoHistory && !tried.ArchiveIncomplete && b.cfg.Store.Settings().Supports(model.FeatureRestoredArchive)
+	hasArchive := from.Archive != nil && !opt.NoHistory && !tried.ArchiveIncomplete
 	result, index, err := b.restoreState(ctx, pieces, fsm.RestoreBackup{Pin: b.cfg.OpensPin(&tried.Backup), HasArchive: hasArchive, RestoreOptions: opt})
 	if err != nil {
 		if !errors.Is(err, model.ErrUnknownFate) {

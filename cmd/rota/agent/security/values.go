@@ -43,7 +43,7 @@ func (s sealer) Derive(keys []model.ValueKey, purpose string) []byte {
 
 // tendValueKeys creates the first value key, and renews the value keys after the key file has changed.
 func (s *Manager) tendValueKeys(ctx context.Context, settings *model.Settings) error {
-	if !settings.Supports(model.FeatureSealedValues) || !(sealer{s}).Seals() {
+	if !(sealer{s}).Seals() {
 		return nil
 	}
 	renewed, changed, err := s.secretKeys().RenewValueKeys(settings.ValueKeys)

@@ -21,12 +21,12 @@ var ErrTooOld = errors.New("this upgrade is not supported")
 func TooOld(process string, number int, own string) error {
 	return fmt.Errorf("%w: the running %s is version %s, but rota %s needs %s or later: "+
 		"put the previous program back, upgrade to %[5]s and restart the service; or stop every node that is this old, and start it with the new program",
-		ErrTooOld, process, ReleaseOf(number), own, model.MinVersion)
+		ErrTooOld, process, releaseOf(number), own, model.MinVersion)
 }
 
-// ReleaseOf returns the release up to 0.5.0 that has the given supervisor protocol or newest log format. From 0.2.0 on,
+// releaseOf returns the release up to 0.5.0 that has the given supervisor protocol or newest log format. From 0.2.0 on,
 // these releases have the same number for both. Their programs do not know their version if they were built without a tag.
-func ReleaseOf(number int) string {
+func releaseOf(number int) string {
 	return [...]string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}[min(max(number, 6), 10)-6]
 }
 

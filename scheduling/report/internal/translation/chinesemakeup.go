@@ -7,7 +7,6 @@ var chineseMakeUp = Locale{
 	"a part of run %s may have succeeded, and only the archive has its result":    "运行 %s 可能已部分成功，而其结果只在归档中",
 	"run %s cannot be resumed safely: %s":                                         "无法安全地继续运行 %s：%s",
 	"a later run has loaded its period, and task %s would load it again":          "之后的运行已加载该时段，任务 %s 会再次加载它",
-	"a heal can resume runs only after all servers have been upgraded":            "所有服务器升级后，补跑才能继续已有的运行",
 	"the version that had some of the times is no longer kept: see rota backfill": "部分时间所属的版本已不再保留；请参阅 rota backfill",
 	"the job is deleted":                                                                     "作业已删除",
 	"a job takes at most %d times: ask for a part":                                           "每个作业最多 %d 个时间；请缩短时段",

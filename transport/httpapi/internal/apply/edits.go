@@ -83,8 +83,8 @@ func editedKeys(put *api.PutJobs, kind string) map[model.JobKey]bool {
 	return keys
 }
 
-// leaveToLog makes the log repeat the check of checkEdits, because another change may be committed first. Jobs have a
-// condition in every log format. Until the cluster supports one for other objects, only checkEdits protects them.
+// leaveToLog makes the log repeat the check of checkEdits, because another change may be committed first. The log
+// checks the version of a job, and the revision of any other object.
 func leaveToLog(v *fsm.View, put *api.PutJobs) {
 	put.Expect = slices.Clone(put.Expect)
 	var others []model.Revision
@@ -95,7 +95,7 @@ func leaveToLog(v *fsm.View, put *api.PutJobs) {
 				version = v.Job(edit.Key()).Version
 			}
 			put.Expect = append(put.Expect, api.ExpectedVersion{Job: edit.Key(), Version: version})
-		} else if v.Settings().Supports(model.FeatureRevisions) {
+		} else {
 			others = append(others, edit)
 		}
 	}

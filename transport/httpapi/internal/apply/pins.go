@@ -43,9 +43,7 @@ func pinMovedTimes(command *prepared) (added int, err error) {
 			return 0, err
 		}
 		command.warnings = append(command.warnings, warnings...)
-		if command.before.Settings().CheckFeature(model.FeaturePassedTimes) == nil {
-			job.Passed = warn.PassedTimes(command.before, &job.Spec, command.At)
-		}
+		job.Passed = warn.PassedTimes(command.before, &job.Spec, command.At)
 		if job.Passed != nil {
 			added += framing + len(model.Marshal(job.Passed))
 		}

@@ -101,7 +101,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	for i := range jobs {
 		command.Jobs[i].InheritsZone = inheritsZone[i]
 	}
-	if err := cmp.Or(checkRefusals(changed, authorOf(r)), checkSharedLastSuccess(v, whole.Jobs[:len(jobs)])); err != nil {
+	if err := cmp.Or(checkRefusals(changed), checkSharedLastSuccess(v, whole.Jobs[:len(jobs)])); err != nil {
 		return nil, err
 	}
 	for i, version := range others {

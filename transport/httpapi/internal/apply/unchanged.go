@@ -5,13 +5,10 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
-	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/language/script"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -83,18 +80,14 @@ func currentVersion(v *fsm.View, key model.JobKey) *model.JobVersion {
 // back a job as it was read changes nothing. It returns the other jobs as they were sent, and for each job whether it
 // inherits its time zone.
 func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inheritsZone []bool) {
-	isUpgrading := sync.OnceValue(func() bool { return !allNodesSupport(v, model.FeatureScripts) })
 	for i := range jobs {
 		spec, stored := &jobs[i], currentVersion(v, jobs[i].Key())
-		inherits := spec.LacksZone() && v.Settings().CheckFeature(model.FeatureInheritedZones) == nil
+		inherits := spec.LacksZone()
 		if stored != nil && stored.ExplicitSpec().SameDefinition(spec) {
 			*spec, inherits = *stored.Spec(), stored.InheritsZone
 		} else {
 			changed = append(changed, *spec)
 			*spec = *spec.ForStorage()
-			if isUpgrading() {
-				script.Portable(spec)
-			}
 			if stored != nil {
 				inherits = keepImplicit(spec, inherits, stored)
 			}
@@ -104,26 +97,12 @@ func keepStored(v *fsm.View, jobs []model.JobSpec) (changed []model.JobSpec, inh
 	return changed, inheritsZone
 }
 
-// allNodesSupport reports whether the log and every worker have a feature.
-func allNodesSupport(v *fsm.View, feature model.Feature) bool {
-	for node := range v.Nodes() {
-		if !node.Understands(feature.Format()) {
-			return false
-		}
-	}
-	return v.Settings().Supports(feature)
-}
-
-// checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed. author is the result of authorOf.
-func checkRefusals(jobs []model.JobSpec, author *model.Settings) error {
+// checkRefusals applies jobspec.Refusals to valid jobs that are new or have changed.
+func checkRefusals(jobs []model.JobSpec) error {
 	var wrong []api.Diagnostic
 	for i := 0; i < len(jobs) && len(wrong) < maxDiagnostics; i++ {
 		for _, e := range jobspec.Refusals(&jobs[i]) {
-			summary := fmt.Sprintf("job %s: %s", jobs[i].Key(), e)
-			if strings.HasSuffix(e.Path, " run_if_stopped") && !author.Supports(model.FeatureScripts) {
-				summary += ". Your rota program is too old to send run_if_stopped = false, so upgrade it if your file has that line"
-			}
-			wrong = append(wrong, api.Diagnostic{Summary: summary})
+			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", jobs[i].Key(), e)})
 		}
 	}
 	return respond.Refused(wrong[:min(len(wrong), maxDiagnostics)])

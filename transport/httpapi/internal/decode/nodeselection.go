@@ -3,7 +3,6 @@ package decode
 import (
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -11,7 +10,7 @@ import (
 
 // NodeSelection checks the selection of a request, and returns it with sorted names. It returns nil if the request has none.
 // An empty selection is refused, because a client that has lost its list must not run a job on all nodes.
-func NodeSelection(v *fsm.View, given *model.NodeSelection) (*model.NodeSelection, error) {
+func NodeSelection(given *model.NodeSelection) (*model.NodeSelection, error) {
 	if given == nil {
 		return nil, nil
 	}
@@ -27,5 +26,5 @@ func NodeSelection(v *fsm.View, given *model.NodeSelection) (*model.NodeSelectio
 	if err := selection.Validate(); err != nil {
 		return nil, err
 	}
-	return selection, v.Settings().CheckFeature(model.FeatureNodeSelections)
+	return selection, nil
 }

@@ -57,9 +57,6 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 		l.follow = false // nothing more can arrive, and following would require the node to have caught up
 	}
 	nameAttempt(w, ref)
-	if l.scans() {
-		w.Header().Set(api.HeaderLogSelected, "true")
-	}
 	return a.serveAttempt(w, r, ref, attempt, l)
 }
 

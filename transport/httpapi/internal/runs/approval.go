@@ -8,7 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -24,11 +23,7 @@ func (a *API) Decide(approve bool) respond.Handler {
 				return 0, nil, respond.BadRequest("attempt is negative; attempts count from 1")
 			}
 			cmd := &fsm.DecideApproval{At: a.Clock(), ID: run.ID, Task: taskOf(r), Attempt: body.Attempt, Approve: approve, Comment: body.Comment}
-			if who := a.Guard.Decider(r, run.Namespace); v.Settings().Supports(model.FeatureApprovers) {
-				cmd.By = &who
-			} else if err := auth.AsOperator(r, v, run); err != nil { // no task names approvers yet
-				return 0, nil, err
-			}
+			cmd.By = new(a.Guard.Decider(r, run.Namespace))
 			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {
 				cmd.Attempt = s.Current.Number
 			}

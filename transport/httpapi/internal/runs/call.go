@@ -51,7 +51,7 @@ func (a *API) recordRefusal(r *http.Request, key model.JobKey, body *callBody, e
 		return
 	}
 	status, answer, known := respond.AnswerOf(err)
-	if v := a.Store.Read(); !known || status >= http.StatusInternalServerError || v.Job(key) == nil || !v.Settings().Supports(model.FeatureHeldCalls) {
+	if !known || status >= http.StatusInternalServerError || a.Store.Read().Job(key) == nil {
 		return
 	}
 	cmd := &fsm.NoteRefusedCall{At: a.Clock(), Job: key, Reason: answer.Message}

@@ -56,7 +56,7 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, e
 	}
 	v, caller := a.Store.Read(), auth.CallerOf(r)
 	cmd := &fsm.RunCommand{Start: fsm.StartRun{At: a.Clock()}, Line: commandLine(&body)}
-	selection, err := decode.NodeSelection(v, body.Nodes)
+	selection, err := decode.NodeSelection(body.Nodes)
 	if err != nil {
 		return nil, nil, err
 	}

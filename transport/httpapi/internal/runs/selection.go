@@ -56,7 +56,7 @@ func (a *API) GetJobNodes(r *http.Request, s *report.State) (any, error) {
 	if given.IsEmpty() {
 		given = nil
 	}
-	selection, err := decode.NodeSelection(s.View, given)
+	selection, err := decode.NodeSelection(given)
 	if err != nil {
 		return nil, err
 	}

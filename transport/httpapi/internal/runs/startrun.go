@@ -37,7 +37,7 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	if err != nil {
 		return err
 	}
-	nodes, err := decode.NodeSelection(a.Store.Read(), body.Nodes)
+	nodes, err := decode.NodeSelection(body.Nodes)
 	if err = cmp.Or(err, a.limitRunner(r, key, &body)); err != nil {
 		return err
 	}

@@ -75,8 +75,6 @@ func fetchKeyStatus(ctx context.Context, client *api.Client) (keyStatus, error) 
 		return keyStatus{}, err
 	case s.Pin == "" || len(s.Nodes) == 0:
 		return keyStatus{}, errors.New(`the cluster has no key yet: "rota secure" shows the remaining steps`)
-	case len(s.Keys) == 0:
-		return keyStatus{}, errors.New("the server's version of rota does not report which keys its data needs: upgrade the servers")
 	}
 	status := keyStatus{Servers: s.Nodes, Keys: s.Keys}
 	slices.SortFunc(status.Servers, func(a, b api.NodeKey) int { return cmp.Compare(a.Name, b.Name) })

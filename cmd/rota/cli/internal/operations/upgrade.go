@@ -154,7 +154,7 @@ notices the file within a second.
 
 --format takes the format that the cluster writes now. A value that would have no effect is
 refused: this program's newest format is accepted only if the cluster already writes it.`,
-		Example: "  rota upgrade hold\n  rota upgrade hold --data-dir /var/lib/rota --format 10",
+		Example: "  rota upgrade hold\n  rota upgrade hold --data-dir /var/lib/rota --format 11",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir, err := nodeDataDir(a, cmd, node)

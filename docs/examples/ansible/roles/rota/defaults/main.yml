@@ -1,6 +1,6 @@
 ---
 # Required: the version to install, as it appears in the name of the deb package. Raise it to upgrade; jobs keep running.
-# rota_version: 0.6.0
+# rota_version: 0.7.0
 
 # The directory on the controller that has the packages: rota_VERSION_amd64.deb, rota-VERSION-1.x86_64.rpm,
 # or those of arm64 and aarch64. "make packages" builds them.
