@@ -141,20 +141,22 @@ test: compile ## run the unit tests, short simulations and one real cluster; nee
 test-race: ## run the concurrent tests under the race detector; needs gcc
 	$(SUITE) race -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
-.PHONY: test-cross
-test-cross: ## type-check and vet the clients for macOS and Windows
-	$(SUITE) cross -timeout $(TESTTIMEOUT) $(TESTFLAGS)
-
 .PHONY: test-system
-test-system: compile ## test real clusters, network faults, packages, the browser and one virtual machine; run make deps first
+test-system: compile ## run a sample of the tests with real clusters, faults and the browser, and the upgrade; run make deps first
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
+# The simulator gets new seeds every day. A failed test prints its seed.
+.PHONY: test-long
+test-long: TESTTIMEOUT := 120m
+test-long: compile ## run the tests of all suites, with older releases, packages, a virtual machine and new seeds; takes over an hour
+	ROTA_SIM_FIRST=$${ROTA_SIM_FIRST:-$$(date -u +%y%j000)} $(SUITE) long -timeout $(TESTTIMEOUT) $(TESTFLAGS)
+
 .PHONY: e2e
-e2e: ## run the tests of real clusters with the large sizes that make test-system omits; takes up to two hours
+e2e: ## run the tests of real clusters with the large sizes that make test-long omits; takes up to two hours
 	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 120m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
-browser: ## run the tests of the web UI in Chromium, with the large sizes that make test-system omits
+browser: ## run the tests of the web UI in Chromium, with the large sizes that make test-long omits
 	ROTA_LONG=1 $(SUITE) custom -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: machines
@@ -191,7 +193,7 @@ chaos: ## inject every kind of fault into real clusters once, or repeatedly with
 	  (cd "$$old" && $(GO) build -o "$$old/rota-old" ./cmd/rota)
 	  export ROTA_OLD_BIN="$$old/rota-old"
 	fi
-	CHAOS=$(CHAOS) $(GO) test -count=1 -v -timeout 12h $(TESTFLAGS) ./test/chaos
+	CHAOS=$(CHAOS) $(GO) test -count=1 -v -timeout 12h -run TestChaos $(TESTFLAGS) ./test/chaos
 
 .PHONY: cover
 cover: ## write the test coverage to cover.out, excluding the suites that start processes

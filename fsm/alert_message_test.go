@@ -52,6 +52,7 @@ func TestFullQueueOfAReceiver(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestFullQueuesSilenceNoOtherReceiver(t *testing.T) {
 	rs := []model.ReceiverSpec{receiver("pager", model.ReceiverPagerDuty, model.EventFailure)}
 	for i := range 10 {

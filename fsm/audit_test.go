@@ -12,6 +12,8 @@ import (
 )
 
 // Neither requests for runs nor changes to jobs push out the rows of changes that need more rights.
+//
+//rota:suite long
 func TestAuditClassesHaveTheirOwnLimits(t *testing.T) {
 	l := newLab(t)
 	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}

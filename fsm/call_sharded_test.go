@@ -98,6 +98,7 @@ func TestMarkingACallCannotPassTheApprovalOfALaterShard(t *testing.T) {
 	l.wantRefusal(l.markDone("r", "each"), "needs the approval ok")
 }
 
+//rota:suite long
 func TestTheWorkOfCallsIsLinear(t *testing.T) {
 	for _, exit := range []int{0, 1} {
 		cost := func(calls int) int {

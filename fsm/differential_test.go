@@ -211,6 +211,8 @@ func (e *logEntry) asBatch() *raft.Log {
 // equal. One store takes the commands one by one, one takes them in batches, one
 // is restored from a snapshot that was taken in the middle and persisted while
 // more was applied, and goes on from there.
+//
+//rota:race
 func TestDifferential(t *testing.T) {
 	seeds, steps := 6, 3500
 	if testing.Short() || slow {

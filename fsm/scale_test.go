@@ -177,6 +177,8 @@ func TestEveryCommandHasAScaleCase(t *testing.T) {
 
 // TestApplyIsBounded runs every case at two small fractions of the limits and of the budget (P12). Doubling the size
 // may not much more than double the rows that are read and written, and no entry may write much more than its budget.
+//
+//rota:suite long
 func TestApplyIsBounded(t *testing.T) {
 	const divisor, budget = 200, maxWrites / 200
 	all := scaledLabs{}

@@ -224,6 +224,8 @@ func TestSurplusOfShards(t *testing.T) {
 
 // TestRoomOfHistory: the ended runs of a job are bounded by what they take, not only by
 // their number, and the last one is kept whatever it takes.
+//
+//rota:suite long
 func TestRoomOfHistory(t *testing.T) {
 	const shards = 4000 // with 4 KiB of output each, a quarter of what a job may keep
 	l := newLab(t)

@@ -48,6 +48,8 @@ func TestReadersDoNotWaitForApply(t *testing.T) {
 }
 
 // TestConcurrentReadersSeeWholeEntries also lets the race detector check reads during small and large entries.
+//
+//rota:race
 func TestConcurrentReadersSeeWholeEntries(t *testing.T) {
 	l := newLab(t)
 	first := l.store.Index()

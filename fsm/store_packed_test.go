@@ -15,6 +15,8 @@ import (
 
 // TestSpecsArePacked: the store holds a spec as bytes, hands it out decoded, and
 // keeps only so many of them decoded, whoever asks and from wherever.
+//
+//rota:race
 func TestSpecsArePacked(t *testing.T) {
 	const jobs = model.MaxDecodedSpecs + 500
 	l := newLab(t)

@@ -93,6 +93,8 @@ func TestSnapshotRoundTrip(t *testing.T) {
 
 // TestSnapshotIsOfItsMoment: what is applied after Snapshot and before or during
 // Persist is not in it.
+//
+//rota:race
 func TestSnapshotIsOfItsMoment(t *testing.T) {
 	l := busy(t)
 	want, index := l.hash(), l.index
@@ -123,6 +125,8 @@ func TestSnapshotIsOfItsMoment(t *testing.T) {
 }
 
 // TestHashWhileApplying: a digest always belongs to the index beside it.
+//
+//rota:race
 func TestHashWhileApplying(t *testing.T) {
 	const jobs = 200
 	want := map[uint64]string{}

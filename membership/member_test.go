@@ -126,6 +126,7 @@ func memberOf(t *table, n int) Member {
 	return members[slices.IndexFunc(members, func(m Member) bool { return m.ID == uid(n) })]
 }
 
+//rota:norace
 func TestTableIsBoundedAndForgets(t *testing.T) {
 	table := newTable(time.Hour)
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)

@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      long:
+        description: Run make test-long instead of the checks of a merge.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -13,7 +18,7 @@ jobs:
   test:
     name: Lint and test
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.long && 240 || 90 }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -37,10 +42,11 @@ jobs:
         # Ubuntu ships Chromium only as a snap, so the tests use the runner's Chrome.
         run: |
           sudo git config --system --add safe.directory '*'
-          sudo --set-home env "PATH=$PATH" CI=true ROTA_CHROMIUM=google-chrome .ci/run
+          sudo --set-home env "PATH=$PATH" CI=true ROTA_CHROMIUM=google-chrome .ci/run ${{ inputs.long && 'long' || '' }}
 
   dist:
     name: Build the release files for all systems
+    if: ${{ !inputs.long }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

@@ -138,6 +138,8 @@ func usedPayload(t *testing.T, path string, whole []byte) int {
 // TestBitFlips damages one bit at a time, in pages that are in use and at
 // random. Whatever it hits, Open must return, and a log that it accepts must
 // hold exactly what was written.
+//
+//rota:norace
 func TestBitFlips(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := usedDir(t)

@@ -142,6 +142,8 @@ func TestAFullDiskLeavesAGapThatIsFilled(t *testing.T) {
 }
 
 // Whatever is damaged, a server must never crash, and must end up with the right runs.
+//
+//rota:norace
 func TestADamagedFileIsSetAsideAndFetchedAgain(t *testing.T) {
 	records := randomRecords(newRNG(1), since, 600)
 	other := newServer(t, nil)

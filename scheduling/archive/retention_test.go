@@ -53,6 +53,7 @@ func TestTheSizeLimitRemovesTheOldestFiles(t *testing.T) {
 	wantCompleteAfterExpiry(t, joined, records)
 }
 
+//rota:suite long
 func TestTheAgeLimitRemovesOneFileAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const day = 24 * 60

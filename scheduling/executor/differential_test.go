@@ -19,6 +19,8 @@ import (
 
 // TestASliceDecidesLikeTheFullStore gives two executors the same processes in many random states. One reads the store,
 // and the other a slice that has received only updates.
+//
+//rota:norace
 func TestASliceDecidesLikeTheFullStore(t *testing.T) {
 	seeds := uint64(8)
 	if testing.Short() {

@@ -38,6 +38,8 @@ func TestResponseIsLoggedAndCanBeAList(t *testing.T) {
 	}
 }
 
+//rota:suite long
+//rota:norace
 func TestLargeResponseTakesConstantMemory(t *testing.T) {
 	const size = 1 << 30
 	piece := bytes.Repeat([]byte{0xff}, 1<<20)

@@ -155,6 +155,7 @@ func longCrontab(lines int) string {
 	return b.String()
 }
 
+//rota:suite long
 func TestLongCrontabs(t *testing.T) {
 	if result, _ := imported(t, Crontab, "f", longCrontab(2500), optionsFor(Crontab)); len(result.Parts) != 2 || result.Jobs != 2500 || !result.Complete {
 		t.Errorf("%d parts, %d jobs, %v", len(result.Parts), result.Jobs, result.Notes)

@@ -16,6 +16,8 @@ import (
 //
 // The job is due on Wednesdays, and only Tuesdays to Thursdays become holidays. Whatever happens, a time therefore stays
 // within its own week, and the test can count outcomes by week without knowing how times are moved.
+//
+//rota:norace
 func TestCalendarEditsAtRandom(t *testing.T) {
 	seeds := uint64(40)
 	if testing.Short() {

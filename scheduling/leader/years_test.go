@@ -10,6 +10,8 @@ import (
 // TestTwoYearsOfDaylightSaving runs the firing loop through two whole years, the
 // changes of the clocks of six zones included: fixed and wildcard schedules,
 // every instant decided once and in order.
+//
+//rota:norace
 func TestTwoYearsOfDaylightSaving(t *testing.T) {
 	length, least := 2*366*day, 17_000
 	if testing.Short() {

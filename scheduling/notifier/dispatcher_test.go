@@ -161,6 +161,7 @@ func TestFailingReceiverIsRetriedAndReported(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestReceiverIsLeftAloneAsItAsks(t *testing.T) {
 	bubble(t, func(r *rig) {
 		busy := r.receiver("busy.test", func(w http.ResponseWriter, _ *http.Request) {

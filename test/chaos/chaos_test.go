@@ -16,7 +16,7 @@ import (
 // scenario is one kind of damage.
 type scenario struct {
 	name string
-	// selected: make test-system plays it too, because no other test there does as much.
+	// selected: make test-long plays it too, because no other test there does as much.
 	selected bool
 	play     func(t *testing.T, r *rand.Rand)
 }
@@ -68,8 +68,10 @@ func scenarios() []scenario {
 	}
 }
 
-// TestChaos plays the scenarios that make test-system has time for. With CHAOS set, it plays all scenarios, in complete
+// TestChaos plays the scenarios that make test-long has time for. With CHAOS set, it plays all scenarios, in complete
 // rounds until that time has passed. CHAOS_ONLY selects scenarios by name.
+//
+//rota:suite long
 func TestChaos(t *testing.T) {
 	if err := cluster.CheckNetworks(); err != nil && hurried() {
 		t.Skip(err)
@@ -103,10 +105,20 @@ func TestChaos(t *testing.T) {
 	}
 }
 
+// TestSample plays one scenario each with a fault of a machine, of the network and of a disk.
+func TestSample(t *testing.T) {
+	if err := cluster.CheckNetworks(); err != nil {
+		t.Skip(err)
+	}
+	playAll(t, rand.New(rand.NewPCG(2, 2)), slices.DeleteFunc(scenarios(), func(s scenario) bool {
+		return !slices.Contains([]string{"kill-leader", "partition-minority", "full-disk-leader"}, s.name)
+	}))
+}
+
 func chaosSeed() (uint64, error) {
 	text := os.Getenv("CHAOS_SEED")
 	switch {
-	case text == "" && os.Getenv("CHAOS") == "": // make test-system plays the same each time
+	case text == "" && os.Getenv("CHAOS") == "": // the suites play the same each time
 		return 1, nil
 	case text == "":
 		return uint64(time.Now().UnixNano()), nil

@@ -26,8 +26,8 @@
 //
 // Set ROTA_NO_NETNS=1 on a host where root cannot create network namespaces. To run one scenario:
 //
-//	CHAOS=1s CHAOS_ONLY='^hung-disk$' go test -count=1 -v ./test/chaos
-//	CHAOS=1s CHAOS_ONLY=region-b-lost CHAOS_OUTAGE=10m go test -count=1 -v -timeout 1h ./test/chaos
+//	CHAOS=1s CHAOS_ONLY='^hung-disk$' go test -count=1 -v -run TestChaos ./test/chaos
+//	CHAOS=1s CHAOS_ONLY=region-b-lost CHAOS_OUTAGE=10m go test -count=1 -v -timeout 1h -run TestChaos ./test/chaos
 //
 // # Outages
 //
@@ -45,7 +45,7 @@
 // none. In failover-killed, no kill may delay a run on another server by more than 1 s. CHAOS_FAULTS sets the number of
 // faults, CHAOS_CLUSTERS the number of clusters that run at once, and ROTA_BIN another program to measure:
 //
-//	CHAOS=1s CHAOS_SEED=1 CHAOS_ONLY=failover-silent go test -count=1 -v -timeout 1h ./test/chaos
+//	CHAOS=1s CHAOS_SEED=1 CHAOS_ONLY=failover-silent go test -count=1 -v -timeout 1h -run TestChaos ./test/chaos
 //
 // # Faults that are not covered
 //

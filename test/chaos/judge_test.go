@@ -21,7 +21,7 @@ const askEvery = 100 * time.Millisecond
 // all is a page that holds everything that a scenario makes.
 var all = api.Page{PerPage: 10_000}
 
-// hurried reports whether the machine has other things to do, as in make test-system: then
+// hurried reports whether the machine has other things to do, as in the test suites: then
 // scenarios are cut down to what shows most, and promised times get some slack.
 func hurried() bool { return os.Getenv("CHAOS") == "" }
 

@@ -1,4 +1,4 @@
-// Package clients checks that the command line compiles for macOS and Windows. "make test-cross" runs it.
+// Package clients checks that the command line compiles for macOS and Windows.
 package clients
 
 import (

@@ -24,6 +24,8 @@ const (
 // TestKillLeader kills the leader three times in a row, in a moment in which
 // nothing runs. There is a new one soon, no fire is lost or doubled, and the
 // killed node comes back to the same state.
+//
+//rota:suite quick
 func TestKillLeader(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, loadedJobs)

@@ -23,6 +23,8 @@ const (
 // at one moment. Five vote, whatever happens: a voter that dies is replaced by
 // another node, and by itself with an empty disk; one that stays dead is removed
 // after the time that was set.
+//
+//rota:suite long
 func TestJoinStorm(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes a minute or more; make e2e runs it")

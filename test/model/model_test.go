@@ -18,7 +18,7 @@ func scale() (states, schedules int) {
 }
 
 // tooLarge is the reason for skipping a search in a reduced run.
-const tooLarge = "too large for -short or -race; make test-system runs it"
+const tooLarge = "too large for -short or -race; make test-long runs it"
 
 // needStates skips a search that a reduced run has no time for. A full run must not skip any.
 func needStates(t *testing.T, n int) {
@@ -272,6 +272,8 @@ func TestHostChangeNeeds(t *testing.T) {
 }
 
 // Both executors real, and every fault: nothing is broken on random schedules.
+//
+//rota:race
 func TestRandomSchedules(t *testing.T) {
 	_, schedules := scale()
 	for _, c := range Configs() {

@@ -18,6 +18,8 @@ const adviceRounds = 3
 
 // TestAdviceDoesAllWorkOnce lets a week of jobs suffer random faults, and then runs the commands that the alerts and "rota why"
 // recommend. The processes and the messages must then show that all work was done exactly once.
+//
+//rota:suite long
 func TestAdviceDoesAllWorkOnce(t *testing.T) {
 	forEachSeed(t, 2, func(t *testing.T, seed uint64) {
 		synctest.Test(t, func(t *testing.T) {

@@ -247,6 +247,8 @@ func makeUp(o *observer) {
 // TestReportsAgreeOnUndoneWork checks that the receivers, health, why and the shipped Prometheus rules agree with the
 // records of the processes, and that no message calls undone work done. ROTA_SIM_SEEDS sets the number of nights, and
 // ROTA_SIM_SEED selects one.
+//
+//rota:suite long
 func TestReportsAgreeOnUndoneWork(t *testing.T) {
 	forEachSeed(t, 3, func(t *testing.T, seed uint64) {
 		o := playNight(t, seed, makeUp)

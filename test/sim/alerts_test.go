@@ -75,6 +75,7 @@ func (a *alerted) expect(d time.Duration, incidents int, parts ...string) {
 	}
 }
 
+//rota:suite long
 func TestAlertsOfLostNodesAndClocks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{})
@@ -99,6 +100,7 @@ func TestAlertsOfLostNodesAndClocks(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestAlertOfNoLeader(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{Nodes: 5})
@@ -120,6 +122,7 @@ func TestAlertOfNoLeader(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestAlertsOfANodeThatIsCutOff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{})

@@ -75,6 +75,7 @@ func (c *Cluster) problem(kind string) *api.Problem {
 	return nil
 }
 
+//rota:suite long
 func TestTheArchiveSurvivesTheFaultsOfOneServer(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -113,6 +114,7 @@ func TestTheArchiveSurvivesTheFaultsOfOneServer(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestAGapThatNoServerCanFillDegradesHealth(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

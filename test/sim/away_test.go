@@ -13,6 +13,8 @@ import (
 )
 
 // TestAwayWhileOthersWereReplaced: a node comes back to a cluster of which it knows nobody any more.
+//
+//rota:suite long
 func TestAwayWhileOthersWereReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Nodes: 6, Founders: 3})

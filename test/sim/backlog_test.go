@@ -12,6 +12,8 @@ import (
 
 // TestNewLeaderContinuesTheBacklog kills the leader after the first of several entries that pass a success to its
 // followers (P12). Each follower gets the success.
+//
+//rota:suite long
 func TestNewLeaderContinuesTheBacklog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const followers = 3000

@@ -92,6 +92,8 @@ func (c *Cluster) worstStart(keep func(Start, *model.Shard) bool) (late time.Dur
 }
 
 // TestASilentLeaderDelaysOnlyClaimedRuns cuts the leader off at moments at which no run is between its claim and its end.
+//
+//rota:suite long
 func TestASilentLeaderDelaysOnlyClaimedRuns(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range sized(1, 6) {
@@ -109,6 +111,7 @@ func TestASilentLeaderDelaysOnlyClaimedRuns(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestKillingTheLeaderBarelyDelaysOtherNodes(t *testing.T) {
 	for _, workers := range sized([]int{2}, []int{0, 2}) {
 		synctest.Test(t, func(t *testing.T) {
@@ -127,6 +130,8 @@ func TestKillingTheLeaderBarelyDelaysOtherNodes(t *testing.T) {
 
 // TestAStartedAttemptIsNotMovedAfterTimeWentBack has all servers reboot with clocks that are behind, before they have
 // heard of a start on a worker that is cut off.
+//
+//rota:suite long
 func TestAStartedAttemptIsNotMovedAfterTimeWentBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Workers: 2, Work: endlessWork})

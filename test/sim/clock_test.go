@@ -8,6 +8,8 @@ import (
 
 // TestWallClockSteps: P4. A wall clock that is stepped, the leader's included,
 // moves no fire, and none happens twice.
+//
+//rota:suite long
 func TestWallClockSteps(t *testing.T) {
 	cases := map[string]time.Duration{
 		"forward an hour": time.Hour, "back an hour": -time.Hour,

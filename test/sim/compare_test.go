@@ -38,6 +38,8 @@ const (
 
 // TestOddReplicaStops: the state of one of three nodes is another than the log says. It stops, the
 // others go on, and its machine comes back as a new node.
+//
+//rota:suite long
 func TestOddReplicaStops(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{CompareEvery: compareEvery})

@@ -37,6 +37,7 @@ func (s *predictionScene) runsOfJob(job string) []*model.Run {
 	return slices.Collect(s.freshest().Read().Runs(jobNamed(job)))
 }
 
+//rota:suite long
 func TestARepeatRunsWhenItWasPredictedAlthoughTheLeaderStops(t *testing.T) {
 	withScene(t, func(s *predictionScene) {
 		s.applyText(`job "j" {
@@ -61,6 +62,7 @@ func TestARepeatRunsWhenItWasPredictedAlthoughTheLeaderStops(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestTheForecastOfOverlapFollowsOverlapBy(t *testing.T) {
 	withScene(t, func(s *predictionScene) {
 		for customer, want := range map[string]string{"same": model.VerdictSkipped, "other": model.VerdictRuns} {
@@ -116,6 +118,7 @@ func TestHealAndRetryKeepTheParamsOfAScheduleThatHasMoved(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestARunThatIsCalledForANodeFollowsAbsentNodes(t *testing.T) {
 	for policy, want := range map[string]model.RunState{model.AbsentFail: model.RunFailed, model.AbsentWait: model.RunSucceeded} {
 		withScene(t, func(s *predictionScene) {

@@ -40,6 +40,8 @@ func transitions(t *testing.T, zone string, start time.Time) []time.Time {
 // schedules in six zones at once, with leaders killed at random. ROTA_SIM=long
 // takes 36 hours around every change of two years. Otherwise it takes one change of each zone, with
 // 36 hours for the first and six for the others. With -short, it takes 150 minutes around one change.
+//
+//rota:suite long
 func TestDaylightSaving(t *testing.T) {
 	long := os.Getenv("ROTA_SIM") == "long"
 	start := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC) // where a bubble's time begins

@@ -110,6 +110,7 @@ func TestTheLastNodeInUseIsNotFaulty(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestAFaultyNodeThatIsLostIsDown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newAlerted(t, Options{}).Cluster
@@ -148,6 +149,8 @@ func TestAJobThatNoNodeCanFork(t *testing.T) {
 }
 
 // TestANodeBreaksLateInALargeRun: the first thousand shards have started too long ago to show that starts work elsewhere.
+//
+//rota:suite long
 func TestANodeBreaksLateInALargeRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 10 * time.Second} }})

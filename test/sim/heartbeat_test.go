@@ -10,6 +10,8 @@ import (
 )
 
 // The chat and the pager move to an address at which nothing listens, and then the alert of a wrong clock is due.
+//
+//rota:suite long
 func TestHeartbeatStopsWhileAlertsReachNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{})

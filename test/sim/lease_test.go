@@ -21,6 +21,8 @@ func (s *Supervisor) contactBase() int64 {
 // such that jobs are due after the leader takes them for free, and before the
 // lease would end if it were dated by the answer's arrival. Each starts once
 // (rule 3).
+//
+//rota:suite long
 func TestALeaseCountsFromTheSending(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const jobs = 24

@@ -14,7 +14,7 @@ import (
 // TestOneLostMachineSendsFewMessages loses a node while it runs 30 jobs.
 func TestOneLostMachineSendsFewMessages(t *testing.T) {
 	if testing.Short() {
-		t.Skip("make test-system runs it")
+		t.Skip("make test-long runs it")
 	}
 	for name, scene := range map[string]struct {
 		// cron is the schedule of all jobs. Without one, they are started 20 s apart, so that they are replaced at different times.

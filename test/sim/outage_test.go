@@ -116,6 +116,8 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 }
 
 // TestYoungTasksOfLongJobsSurviveAnOutage checks P16 for nine tasks that took five minutes last time, and are 10 s old.
+//
+//rota:suite long
 func TestYoungTasksOfLongJobsSurviveAnOutage(t *testing.T) {
 	for _, workers := range []int{0, 2} {
 		synctest.Test(t, func(t *testing.T) {
@@ -146,6 +148,8 @@ func TestYoungTasksOfLongJobsSurviveAnOutage(t *testing.T) {
 }
 
 // TestTheWaitFollowsTheAge checks when a worker that is cut off kills a task, and when the leader replaces it.
+//
+//rota:suite long
 func TestTheWaitFollowsTheAge(t *testing.T) {
 	const grace = proc.DefaultGrace
 	cases := map[string]struct {
@@ -239,6 +243,8 @@ func TestAReplacementWaitsThroughChanges(t *testing.T) {
 
 // TestAnUpdateKeepsTheWaitOfAPinnedTask removes the constraint of a young task, which its node may still run for ten
 // minutes.
+//
+//rota:suite long
 func TestAnUpdateKeepsTheWaitOfAPinnedTask(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Workers: 2, Work: endlessWork})

@@ -24,6 +24,8 @@ func examplePipelines(t *testing.T) []model.JobSpec {
 }
 
 // A rolling upgrade, the example pipelines, a pause, a drain and a rolling restart are all intended.
+//
+//rota:suite long
 func TestNoFalseAlarms(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		formats := map[string]int{"n1": model.Format - 1, "n2": model.Format - 1, "n3": model.Format - 1}
@@ -86,6 +88,7 @@ func TestAProblemOutlivesItsLeader(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestACrashLoopIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{})

@@ -35,9 +35,13 @@ func number(t *testing.T, name string, otherwise int) int {
 // TestRandomSchedules: every promise holds under random schedules of faults and
 // of people who change things. ROTA_SIM_SEEDS says how many, ROTA_SIM_FIRST which
 // comes first, ROTA_SIM_SEED names one to run alone.
+//
+//rota:race
 func TestRandomSchedules(t *testing.T) { playSeeds(t, Generate, 1) }
 
 // TestRandomSchedulesWithWorkers plays a fifth as many schedules in which the jobs run on workers.
+//
+//rota:race
 func TestRandomSchedulesWithWorkers(t *testing.T) { playSeeds(t, GenerateWithWorkers, 5) }
 
 func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {

@@ -45,6 +45,7 @@ func (c *Cluster) finding(n *Node, check string) api.Finding {
 	return api.Finding{}
 }
 
+//rota:suite long
 func TestALostRegionLeavesAStableLeader(t *testing.T) {
 	for region := range sized(1, 3) {
 		t.Run(fmt.Sprint("region ", region+1), func(t *testing.T) {

@@ -25,6 +25,8 @@ import (
 
 // Each random job is applied in every rewritten form, once on servers and once on workers. It is due while a pool is
 // full, and is later started twice by hand. Its outcomes, attempts, alerts and refusals must be the same in all forms.
+//
+//rota:suite long
 func TestRewritesDoNotChangeWhatAJobDoes(t *testing.T) {
 	seeds := uint64(40)
 	if testing.Short() {

@@ -104,7 +104,7 @@ func (s *scrapes) expect(selector string, matches bool) {
 // testRules runs promtool, and returns its output if an expectation fails.
 func (s *scrapes) testRules(t *testing.T) string {
 	if testing.Short() {
-		t.Skip("make test-system runs it")
+		t.Skip("make test-long runs it")
 	}
 	promtool, err := exec.LookPath("promtool")
 	if err != nil {

@@ -31,6 +31,8 @@ func (c *Cluster) servers(id string) (voters, all int, has bool) {
 // TestJoinStorm: three nodes found a cluster, seven join at one moment. Five vote,
 // whatever happens: a voter that dies is replaced by another node, and itself by one
 // with an empty disk; what stays dead is removed after the time that was set.
+//
+//rota:suite long
 func TestJoinStorm(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const nodes, wanted = 10, 5

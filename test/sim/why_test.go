@@ -77,6 +77,8 @@ func TestBackfillOverFailovers(t *testing.T) {
 }
 
 // Otherwise each round of repairs would reveal only one of the awaited times.
+//
+//rota:suite long
 func TestWhyNamesWhatEachFailedWaitNeeds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWeek(t, 1)

@@ -1,11 +1,11 @@
-// Command suite runs the tests behind "make test", "make test-race", "make test-cross" and "make test-system".
+// Command suite runs the tests behind "make test", "make test-race", "make test-system" and "make test-long".
 //
-//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|race|cross|system|custom [arguments of go test]
+//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|race|system|long|custom [arguments of go test]
 //
-// A suite consists of stages, each of which is one "go test" command; plan.go lists them. The
-// command prints the result of each package and the output of failed tests. It ends with the
-// duration of each stage, the slowest tests, and every skipped test with its reason. The quick
-// suite omits the last two lists unless -v or -strict is set.
+// Each of these plans consists of stages, and each stage is one "go test" command; plan.go lists them. A test names its
+// suite in its own comment; see tests.go. The command prints the result of each package and the output of failed tests.
+// It ends with the duration of each stage, the slowest tests, and every skipped test with its reason. The quick plan omits
+// the last two lists unless -v or -strict is set.
 //
 // With -strict, no cached results are used, and a skip fails the suite unless skips.go allows it.
 // CI sets this flag, so a missing tool or a shallow clone cannot turn a test off unnoticed.
@@ -30,7 +30,7 @@ import (
 const (
 	module = "github.com/rota-scheduler/rota"
 	// slowestShown is the number of slow tests that the summary lists.
-	slowestShown = 5
+	slowestShown = 15
 )
 
 func main() {
@@ -52,9 +52,9 @@ func run(ctx context.Context) error {
 	verbose := flag.Bool("v", false, "print the output of all tests, and list the skipped tests")
 	only := flag.String("only", "", "run only the stages whose names match this regular expression")
 	flag.Parse()
-	lanes, ok := suites[flag.Arg(0)]
+	lanes, ok := plans[flag.Arg(0)]
 	if !ok {
-		return fmt.Errorf("unknown suite %q: name quick, race, cross, system or custom", flag.Arg(0))
+		return fmt.Errorf("unknown plan %q: name quick, race, system, long or custom", flag.Arg(0))
 	}
 	selected, err := regexp.Compile(*only)
 	if err != nil {
@@ -74,7 +74,7 @@ func run(ctx context.Context) error {
 	began := time.Now()
 	outcomes := r.runLanes(ctx, lanes, selected)
 	if len(outcomes) == 0 {
-		return fmt.Errorf("-only: no stage of this suite matches %q", *only)
+		return fmt.Errorf("-only: no stage of this plan matches %q", *only)
 	}
 	return errors.Join(summarize(r.report, outcomes, time.Since(began), detailOf(flag.Arg(0), *verbose, *strict)), ctx.Err())
 }
@@ -88,11 +88,11 @@ const (
 	refuseSkips               // also fail unless skips.go allows them
 )
 
-func detailOf(suite string, verbose, strict bool) detail {
+func detailOf(plan string, verbose, strict bool) detail {
 	switch {
 	case strict:
 		return refuseSkips
-	case suite == "quick" && !verbose:
+	case plan == "quick" && !verbose:
 		return countSkips
 	}
 	return listSkips

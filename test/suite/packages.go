@@ -6,103 +6,90 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 )
 
-// A packageKind says whether the race detector runs the tests of a package.
-type packageKind string
-
-const (
-	concurrent packageKind = "concurrent" // the code or the tests use goroutines
-	sequential packageKind = "sequential"
-)
-
-// goroutineSigns match source code that starts a goroutine, directly or through a library, or that makes a channel to
-// communicate with one. Each begins with literal text, which is much faster to search for than alternatives.
-var goroutineSigns = []*regexp.Regexp{
-	regexp.MustCompile(`go [\w.]+\(`), regexp.MustCompile(`\.Go\(`), regexp.MustCompile(`\.Parallel\(\)`),
-	regexp.MustCompile(`AfterFunc\(`), regexp.MustCompile(`httptest\.New\w*Server\(`), regexp.MustCompile(`make\(chan `),
+// A selection is what a stage passes to the go command.
+type selection struct {
+	// packages have at least one selected test. They are relative to the root of the module, such as "./fsm".
+	packages []string
+	// run and skip are the names of the tests in those packages that are selected, and of those that are not.
+	run, skip []string
 }
 
-func usesGoroutines(source string) bool {
-	return slices.ContainsFunc(goroutineSigns, func(sign *regexp.Regexp) bool { return sign.MatchString(source) })
-}
-
-// resolve returns the directories of a stage's packages.
-func (s stage) resolve(ctx context.Context) ([]string, error) {
-	all, err := listPackages(ctx, s.packages)
+// resolve returns the packages and tests of a stage.
+func (s stage) resolve(ctx context.Context) (selected selection, err error) {
+	packages, err := listPackages(ctx, s.packages)
 	if err != nil {
-		return nil, err
+		return selected, err
 	}
-	excluded, err := listPackages(ctx, s.except)
-	if err != nil {
-		return nil, err
-	}
-	all = slices.DeleteFunc(all, func(dir string) bool { return slices.Contains(excluded, dir) })
-	if s.kind == "" {
-		return all, nil
-	}
-	var selected []string
-	for _, dir := range all {
-		kind, err := kindOf(dir)
-		if err != nil {
-			return nil, err
+	for _, pkg := range packages {
+		if slices.Contains(s.except, pkg) {
+			continue
 		}
-		if kind == s.kind {
-			selected = append(selected, dir)
+		tests, err := testsOf(pkg)
+		if err != nil {
+			return selected, err
+		}
+		if !slices.ContainsFunc(tests, s.takes) {
+			continue
+		}
+		selected.packages = append(selected.packages, pkg)
+		for _, t := range tests {
+			if s.takes(t) {
+				selected.run = append(selected.run, t.name)
+			} else {
+				selected.skip = append(selected.skip, t.name)
+			}
+		}
+	}
+	slices.Sort(selected.run)
+	slices.Sort(selected.skip)
+	for _, name := range selected.skip {
+		if _, both := slices.BinarySearch(selected.run, name); both {
+			return selected, fmt.Errorf("two packages have a %s, but the stage runs only one, and go test selects tests by name: rename one", name)
 		}
 	}
 	return selected, nil
 }
 
-// listPackages returns the directories of the packages that match the patterns and have tests.
-func listPackages(ctx context.Context, patterns []string) ([]string, error) {
+// takes reports whether the stage runs a test of one of its packages.
+func (s stage) takes(t test) bool {
+	return (s.suite == "" || t.suite == s.suite) && (!s.race || t.race)
+}
+
+// args returns the arguments of go test, with the shorter of the two lists of names.
+func (s selection) args() []string {
+	pattern := func(names []string) string { return "^(" + strings.Join(names, "|") + ")$" }
+	switch {
+	case len(s.skip) == 0:
+		return s.packages
+	case len(s.skip) < len(s.run):
+		return append([]string{"-skip=" + pattern(s.skip)}, s.packages...)
+	}
+	return append([]string{"-run=" + pattern(s.run)}, s.packages...)
+}
+
+// listPackages returns the packages that match the patterns and have tests, in the form "./fsm".
+func listPackages(ctx context.Context, patterns []string) (packages []string, err error) {
 	if len(patterns) == 0 {
 		return nil, nil
 	}
-	const withTests = "{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}"
+	const withTests = "{{if or .TestGoFiles .XTestGoFiles}}{{.Module.Dir}}\t{{.Dir}}{{end}}"
 	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-find", "-f", withTests}, patterns...)...)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("go list %s: %w", strings.Join(patterns, " "), err)
 	}
-	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
-}
-
-// kindOf classifies the package in a directory. The working directory must be the root of the module.
-func kindOf(dir string) (packageKind, error) {
-	root, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	if slices.ContainsFunc(mostlySequential, func(pkg string) bool { return filepath.Join(root, pkg) == dir }) {
-		return sequential, nil
-	}
-	sources, err := readSources(dir)
-	if slices.ContainsFunc(sources, usesGoroutines) {
-		return concurrent, nil
-	}
-	return sequential, err
-}
-
-// readSources returns the contents of the Go files in a directory.
-func readSources(dir string) (sources []string, err error) {
-	files, err := os.ReadDir(dir)
-	if err != nil {
-		return nil, err
-	}
-	for _, file := range files {
-		if filepath.Ext(file.Name()) != ".go" || !file.Type().IsRegular() {
-			continue
-		}
-		text, err := os.ReadFile(filepath.Join(dir, file.Name()))
+	for line := range strings.Lines(string(out)) {
+		root, dir, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "\t")
+		relative, err := filepath.Rel(root, dir)
 		if err != nil {
 			return nil, err
 		}
-		sources = append(sources, string(text))
+		packages = append(packages, "./"+relative)
 	}
-	return sources, nil
+	return packages, nil
 }

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,128 +8,84 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// plannedStages returns the stages of all suites, with directories in place of package patterns.
-func plannedStages(t *testing.T) (stages []stage) {
+// selections returns what each stage of the named plans runs, with the stage itself.
+func selections(t *testing.T, names ...string) map[*stage]selection {
 	t.Helper()
+	all := map[*stage]selection{}
+	for _, name := range names {
+		for _, s := range slices.Concat(plans[name]...) {
+			selected, err := s.resolve(t.Context())
+			if err != nil {
+				t.Fatalf("stage %s of the plan %s: %v", s.name, name, err)
+			}
+			all[&s] = selected
+		}
+	}
+	return all
+}
+
+// TestEveryTestRuns guards against a package or a suite that the plans have forgotten.
+//
+//rota:suite system
+func TestEveryTestRuns(t *testing.T) {
 	t.Chdir("../..")
-	lanes := slices.Concat(slices.Collect(maps.Values(suites))...)
-	for _, s := range slices.Concat(lanes...) {
-		dirs, err := s.resolve(t.Context())
+	packages, err := listPackages(t.Context(), []string{"./..."})
+	if err != nil {
+		t.Fatal(err)
+	}
+	gate, nightly := selections(t, "quick", "system"), selections(t, "long")
+	selections(t, "race")
+	for _, pkg := range packages {
+		tests, err := testsOf(pkg)
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.packages = dirs
-		stages = append(stages, s)
-	}
-	return stages
-}
-
-// TestPlan resolves the stages once for all checks, because that takes many go commands.
-func TestPlan(t *testing.T) {
-	stages := plannedStages(t)
-	t.Run("every package is in a suite", func(t *testing.T) { checkPackages(t, stages) })
-	t.Run("named tests exist", func(t *testing.T) { checkNamedTests(t, stages) })
-	t.Run("tests run at full size", func(t *testing.T) { checkFullSize(t, stages) })
-}
-
-// checkPackages guards against a package that is excluded from one stage and never added to another.
-func checkPackages(t *testing.T, stages []stage) {
-	var got []string
-	for _, s := range stages {
-		if len(s.run) == 0 {
-			got = append(got, s.packages...)
-		}
-	}
-	want, err := listPackages(t.Context(), []string{"./..."})
-	if err != nil {
-		t.Fatal(err)
-	}
-	slices.Sort(got)
-	slices.Sort(want)
-	if diff := cmp.Diff(want, slices.Compact(got)); diff != "" {
-		t.Errorf("packages with tests (-in the module +in a suite):\n%s", diff)
-	}
-}
-
-// checkNamedTests guards against a test that is renamed or moved while plan.go names it. A stage
-// would then run nothing, or skip a test that no other stage runs.
-func checkNamedTests(t *testing.T, stages []stage) {
-	for _, s := range stages {
-		if len(s.run)+len(s.skip) == 0 {
-			continue
-		}
-		declared := map[string][]string{} // directories by test name
-		for _, dir := range s.packages {
-			for name := range testsOf(t, dir) {
-				declared[name] = append(declared[name], dir)
-			}
-		}
-		for _, name := range slices.Concat(s.run, s.skip) {
-			dirs := declared[name]
-			if len(dirs) == 0 {
-				t.Errorf("stage %s names %s, which none of its packages has", s.name, name)
-			}
-			for _, dir := range dirs {
-				if !slices.ContainsFunc(stages, func(other stage) bool { return other.runs(dir, name) }) {
-					t.Errorf("stage %s skips %s in %s, which no other stage runs", s.name, name, dir)
+		for _, one := range tests {
+			runs := func(stages map[*stage]selection, matches func(*stage) bool) bool {
+				for s, selected := range stages {
+					if matches(s) && s.takes(one) && slices.Contains(selected.packages, pkg) {
+						return true
+					}
 				}
+				return false
+			}
+			if inGate := runs(gate, func(*stage) bool { return true }); inGate != (one.suite != long) {
+				t.Errorf("%s %s belongs to the suite %s; CI runs it: %t", pkg, one.name, one.suite, inGate)
+			}
+			hasClusters := slices.Contains(slices.Concat(e2e, scenarios), pkg)
+			if !slices.Contains(cross, pkg) && !runs(nightly, func(s *stage) bool { return hasClusters || !slices.Contains(s.flags, "-short") }) {
+				t.Errorf("make test-long does not run %s %s at its full size", pkg, one.name)
+			}
+			if pkg == "./fsm" && one.usesGoroutines && (!one.race || one.suite != quick) {
+				t.Errorf("%s %s starts goroutines, so it needs //rota:race, and must be in the quick suite", pkg, one.name)
 			}
 		}
 	}
 }
 
-// checkFullSize lets any test outside the system packages use a smaller size with -short: CI also runs it without.
-func checkFullSize(t *testing.T, stages []stage) {
-	dirs, err := stage{packages: allPackages, except: system}.resolve(t.Context())
-	if err != nil {
-		t.Fatal(err)
+func TestDirectives(t *testing.T) {
+	const source = `package p
+func TestMain(m *testing.M) {}
+func TestPlain(t *testing.T) { go work() }
+// FuzzSlow has a comment.
+//
+//rota:suite long
+//rota:norace
+func FuzzSlow(f *testing.F) {}
+func helper() {}`
+	got, err := parseTests("p_test.go", source, test{suite: quick, race: true})
+	want := []test{{name: "TestPlain", suite: quick, race: true, usesGoroutines: true}, {name: "FuzzSlow", suite: long}}
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(test{})); err != nil || diff != "" {
+		t.Errorf("error %v, tests (-want +got):\n%s", err, diff)
 	}
-	for _, dir := range dirs {
-		for name := range testsOf(t, dir) {
-			runsFullSize := func(s stage) bool { return !slices.Contains(s.flags, "-short") && s.runs(dir, name) }
-			if !slices.ContainsFunc(stages, runsFullSize) {
-				t.Errorf("no stage of CI runs %s in %s without -short", name, dir)
-			}
+	for _, invalid := range []string{
+		"//rota:suite lang\nfunc TestA(t *testing.T) {}",
+		"//rota:suite long\n\nfunc TestA(t *testing.T) {}",
+		"//rota:suite long\nfunc helper() {}",
+	} {
+		if _, err := parseTests("p_test.go", "package p\n"+invalid, test{}); err == nil || !strings.Contains(err.Error(), "p_test.go:2") {
+			t.Errorf("%q: %v", invalid, err)
 		}
-	}
-}
-
-func (s stage) runs(dir, test string) bool {
-	selected := len(s.run) == 0 || slices.Contains(s.run, test)
-	return selected && slices.Contains(s.packages, dir) && !slices.Contains(s.skip, test)
-}
-
-var testName = regexp.MustCompile(`^Test\w+`)
-
-// testsOf returns the source code of each test in a directory, by name.
-func testsOf(t *testing.T, dir string) map[string]string {
-	t.Helper()
-	sources, err := readSources(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	tests := map[string]string{}
-	for _, text := range sources {
-		for function := range strings.SplitSeq(text, "\nfunc ") {
-			if name := testName.FindString(function); name != "" {
-				tests[name] = function
-			}
-		}
-	}
-	return tests
-}
-
-// TestConcurrentStateTestsAreListed guards against a new test of fsm that the race detector would not see.
-func TestConcurrentStateTestsAreListed(t *testing.T) {
-	var found []string
-	for name, source := range testsOf(t, "../../fsm") {
-		if usesGoroutines(source) {
-			found = append(found, name)
-		}
-	}
-	slices.Sort(found)
-	if diff := cmp.Diff(found, concurrentStateTests); diff != "" {
-		t.Errorf("concurrent tests of fsm (-in the package +in plan.go):\n%s", diff)
 	}
 }
 

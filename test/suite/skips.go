@@ -25,8 +25,8 @@ type allowance struct {
 // add a row: make the tool available to CI instead.
 var allowed = []allowance{
 	// Another stage or a long suite runs these tests.
-	{"test/model", "make test-system runs it"},
-	{"test/sim", "make test-system runs it"},
+	{"test/model", "make test-long runs it"},
+	{"test/sim", "make test-long runs it"},
 	{"test/sim", "the test runs without -race"},
 	{"test/e2e", "make e2e runs it"},
 	{"test/bench", "make bench runs it"},

@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"regexp"
 	"slices"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -19,15 +18,13 @@ const interruptGrace = 10 * time.Second
 // A stage is one "go test" command.
 type stage struct {
 	name string
-	// packages and except are package patterns. The stage tests the packages that match the first
-	// but not the second.
+	// packages are the patterns of the packages to test, and except lists packages to leave out.
 	packages, except []string
-	// kind, if set, also excludes the packages of the other kind.
-	kind packageKind
-	// run, if set, names the only top-level tests to run. skip names tests that another stage runs.
-	run, skip []string
-	flags     []string
-	race      bool
+	// suite, if set, excludes the tests of the other suites.
+	suite suite
+	flags []string
+	// race turns on the race detector, and excludes the tests that do not run under it.
+	race bool
 	// lessGC trades memory for processor time in the compiler and the tests. It is not for stages
 	// with real clusters, whose agents would inherit it.
 	lessGC bool
@@ -36,7 +33,7 @@ type stage struct {
 	background bool
 }
 
-// A lane is a sequence of stages. The lanes of a suite run concurrently.
+// A lane is a sequence of stages. The lanes of a plan run concurrently.
 type lane []stage
 
 // outcome describes a stage that has ended.
@@ -46,7 +43,7 @@ type outcome struct {
 	err          error
 }
 
-// A runner runs the stages of one suite.
+// A runner runs the stages of one plan.
 type runner struct {
 	report *report
 	// builds is the directory in which all stages share the programs that they build.
@@ -75,11 +72,11 @@ func (r *runner) runLanes(ctx context.Context, lanes []lane, selected *regexp.Re
 func (r *runner) runStage(ctx context.Context, s stage) outcome {
 	began := time.Now()
 	r.report.printf("== %s\n", s.name)
-	packages, err := s.resolve(ctx)
-	if err != nil {
+	selected, err := s.resolve(ctx)
+	if err != nil || len(s.packages) > 0 && len(selected.packages) == 0 {
 		return outcome{stage: s.name, err: err}
 	}
-	cmd := r.command(ctx, s, packages)
+	cmd := r.command(ctx, s, selected)
 	output, err := cmd.StdoutPipe()
 	if err == nil {
 		err = cmd.Start()
@@ -92,7 +89,7 @@ func (r *runner) runStage(ctx context.Context, s stage) outcome {
 }
 
 // command returns the "go test" command of a stage. It leaves vet to "make lint".
-func (r *runner) command(ctx context.Context, s stage, packages []string) *exec.Cmd {
+func (r *runner) command(ctx context.Context, s stage, selected selection) *exec.Cmd {
 	args := []string{"go", "test", "-json", "-vet=off"}
 	env := append(os.Environ(), "ROTA_TEST_BUILDS="+r.builds)
 	if s.race {
@@ -102,16 +99,10 @@ func (r *runner) command(ctx context.Context, s stage, packages []string) *exec.
 	if s.lessGC {
 		env = append(env, "GOGC=400")
 	}
-	if len(s.run) > 0 {
-		args = append(args, "-run=^("+strings.Join(s.run, "|")+")$")
-	}
-	if len(s.skip) > 0 {
-		args = append(args, "-skip=^("+strings.Join(s.skip, "|")+")$")
-	}
 	if s.background {
 		args = append([]string{"nice", "-n", "19"}, args...)
 	}
-	args = slices.Concat(args, packages, s.flags, r.flags)
+	args = slices.Concat(args, selected.args(), s.flags, r.flags)
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
 	cmd.Env, cmd.Stderr = env, os.Stderr
 	// The go command does not forward signals to its test binaries, so signal the whole group.

@@ -16,6 +16,8 @@ var samples = map[string]string{
 		func TestParent(t *testing.T) { t.Run("child", func(t *testing.T) { t.SkipNow() }) }`,
 	"fails":  `func TestWrong(t *testing.T) { t.Error("the reason for the failure"); t.Log("the end of the log of n1:\nnoise") }`,
 	"exits":  `func TestExit(t *testing.T) { t.Log("the last words"); syscall.Exit(3) }`,
+	"mixed":  "func TestA(t *testing.T) {}\nfunc TestB(t *testing.T) {}\n//rota:suite long\nfunc TestLong(t *testing.T) { t.Error(`a long failure`) }",
+	"twin":   `func TestLong(t *testing.T) {}`,
 	"broken": `func TestBroken(t *testing.T) { undeclared() }`,
 }
 
@@ -44,6 +46,7 @@ func runSamples(t *testing.T, s stage, level detail) (string, error) {
 	return out.String(), err
 }
 
+//rota:suite long
 func TestVerdict(t *testing.T) {
 	for name, tc := range map[string]struct {
 		stage stage
@@ -62,9 +65,12 @@ func TestVerdict(t *testing.T) {
 		"skips are counted": {stage{packages: []string{"./skips"}}, countSkips, true, []string{
 			"total             1 s\n\n1 passed, 0 failed, 2 skipped (for the full output and the reasons, run make test SUITEFLAGS=-v)\n",
 		}},
-		"concurrent packages": {stage{packages: []string{"./..."}, kind: concurrent}, refuseSkips, true, []string{"ok  \tsample/passes", "1 passed, 0 failed, 0 skipped"}},
+		"another suite":          {stage{packages: []string{"./mixed"}, suite: quick}, refuseSkips, true, []string{"2 passed, 0 failed, 0 skipped"}},
+		"the named suite":        {stage{packages: []string{"./mixed", "./passes"}, suite: long}, refuseSkips, false, []string{"a long failure", "0 passed, 1 failed"}},
+		"an empty suite":         {stage{packages: []string{"./mixed"}, suite: system}, refuseSkips, true, []string{"0 passed, 0 failed"}},
+		"one name in two suites": {stage{packages: []string{"./mixed", "./twin"}, suite: quick}, refuseSkips, false, nil},
 		"excluded packages": {
-			stage{packages: []string{"./..."}, except: []string{"./fails", "./exits", "./broken", "./skips"}, background: true},
+			stage{packages: []string{"./..."}, except: []string{"./fails", "./exits", "./broken", "./skips", "./mixed", "./twin"}, background: true},
 			refuseSkips, true, []string{"1 passed, 0 failed, 0 skipped"},
 		},
 	} {

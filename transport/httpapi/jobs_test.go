@@ -85,6 +85,7 @@ func TestPutJobFile(t *testing.T) {
 	}
 }
 
+//rota:norace
 func TestPutJobsRefuses(t *testing.T) {
 	w := newWorld(t)
 	json := []string{"Content-Type", "application/json; charset=utf-8"}

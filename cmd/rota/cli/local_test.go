@@ -141,6 +141,9 @@ func TestCompletion(t *testing.T) {
 }
 
 // TestFilesTooLargeForOneApply: what apply could not write is refused without a cluster.
+//
+//rota:suite long
+//rota:norace
 func TestFilesTooLargeForOneApply(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{"/": func(_ http.ResponseWriter, r *http.Request) {
 		t.Errorf("asked for %s %s", r.Method, r.URL)

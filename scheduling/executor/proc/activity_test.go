@@ -77,6 +77,7 @@ func TestAnIdleAlertIsRememberedAndStopsNothing(t *testing.T) {
 	}
 }
 
+//rota:suite system
 func TestAContainerReportsProgressAndIsStoppedWhenIdle(t *testing.T) {
 	c := newContainers(t, 0)
 	// A slow pull is imitated by a podman that takes longer than the timeout to create the container.

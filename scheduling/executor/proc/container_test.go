@@ -95,6 +95,7 @@ func (c containers) wantNothingLeft() {
 	}
 }
 
+//rota:suite system
 func TestContainer(t *testing.T) {
 	c := newContainers(t, 0)
 	shared, mask := t.TempDir(), 0o027
@@ -124,6 +125,7 @@ func TestContainer(t *testing.T) {
 	c.wantNothingLeft()
 }
 
+//rota:suite system
 func TestContainerThatCannotStart(t *testing.T) {
 	c := newContainers(t, 0)
 	for want, change := range map[string]func(*StartRequest){
@@ -155,6 +157,8 @@ exit 125
 `
 
 // TestContainerThatRanUnrecorded is no failed start: that would run again elsewhere, and use up no try.
+//
+//rota:suite system
 func TestContainerThatRanUnrecorded(t *testing.T) {
 	c, dir := newContainers(t, 0), t.TempDir()
 	program, _ := exec.LookPath(Podman) // it was found before
@@ -183,6 +187,7 @@ func TestNoContainerWithoutControlGroups(t *testing.T) {
 	}
 }
 
+//rota:suite system
 func TestContainerIsFenced(t *testing.T) {
 	for name, uid := range map[string]int{"root": 0, "rootless": 54321} {
 		t.Run(name, func(t *testing.T) {
@@ -225,6 +230,8 @@ func (c containers) wantInside(id string) {
 }
 
 // The timeouts meet the start at its different steps.
+//
+//rota:suite system
 func TestContainerEndedWhileItStarts(t *testing.T) {
 	c := newContainers(t, 0)
 	for _, ms := range []time.Duration{1, 100, 200, 300, 450} {
@@ -238,6 +245,8 @@ func TestContainerEndedWhileItStarts(t *testing.T) {
 }
 
 // A pull that hangs does not hold up the start, and ends with the attempt.
+//
+//rota:suite system
 func TestContainerSlowPull(t *testing.T) {
 	c := newContainers(t, 0)
 	registry, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
@@ -260,6 +269,7 @@ func TestContainerSlowPull(t *testing.T) {
 	c.wantNothingLeft()
 }
 
+//rota:suite system
 func TestContainerLimits(t *testing.T) {
 	c := newContainers(t, 0)
 	if caps := c.Capabilities(); len(caps.Controllers) < 3 {
@@ -282,6 +292,7 @@ func TestContainerLimits(t *testing.T) {
 	c.wantNothingLeft()
 }
 
+//rota:suite system
 func TestContainerDiesWithItsMonitor(t *testing.T) {
 	c := newContainers(t, 0)
 	c.up(c.request("a", sleeping))
@@ -310,6 +321,7 @@ func holdContainer(dir string) int {
 	return 1
 }
 
+//rota:suite system
 func TestContainerDiesWithTheSupervisor(t *testing.T) {
 	c, dir := newContainers(t, 0), t.TempDir()
 	holder := exec.CommandContext(t.Context(), os.Args[0])

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+//rota:suite system
 func TestContainerPullUsesProxy(t *testing.T) {
 	c := newContainers(t, 0)
 	connects := make(chan string, 100)

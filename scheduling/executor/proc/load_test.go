@@ -15,6 +15,8 @@ import (
 // was due to when its program runs is what counts. ROTA_TEST_LOAD_SECONDS says
 // for how long, on a machine that does nothing else, and has it checked; without it,
 // other work would count as well, so it is only logged.
+//
+//rota:suite long
 func TestChattyNeighbours(t *testing.T) {
 	seconds, quiet := 2, false
 	if s := os.Getenv("ROTA_TEST_LOAD_SECONDS"); s != "" {

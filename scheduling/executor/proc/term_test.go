@@ -25,6 +25,7 @@ func TestTermSparesTheCommandsOfItsHandler(t *testing.T) {
 	})
 }
 
+//rota:suite system
 func TestContainerTermSparesTheCommandsOfItsHandler(t *testing.T) {
 	c := newContainers(t, 0)
 	checkCleanup(t, c.harness, c.request("a", cleansUp))

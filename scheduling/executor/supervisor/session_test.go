@@ -15,6 +15,8 @@ import (
 )
 
 // TestStartStorm: many starts at once, and nothing is left of them.
+//
+//rota:suite long
 func TestStartStorm(t *testing.T) {
 	n := 2000
 	if testing.Short() {

@@ -160,6 +160,8 @@ func TestTextsAreEscaped(t *testing.T) {
 }
 
 // Ten thousand jobs may come from one block.
+//
+//rota:suite long
 func TestDynamicJobs(t *testing.T) {
 	synctest.Test(t, testDynamicJobs) // in real time, a busy machine could reach the time limit of expressions
 }

@@ -27,6 +27,7 @@ func (g generator) days() someDays {
 	return days
 }
 
+//rota:norace
 func TestMovesAgreeWithAWalkOverTheDays(t *testing.T) {
 	g, from, to := newGenerator(3), at(t, "2027-01-15T00:00:00Z"), at(t, "2029-11-20T00:00:00Z")
 	specs := []Spec{

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+//rota:suite long
 func TestServerAcceptsAJobWithTheMostTasks(t *testing.T) {
 	args := strings.Repeat(`"a",`, 12) + `"` + strings.Repeat("1a-", 15) + `"` // the estimate counts 1a as two tokens
 	text := []byte("job \"a\" {\n")

@@ -41,6 +41,7 @@ func TestManyJobsCanBeAppliedAtOnce(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestALargeExportCanBeApplied(t *testing.T) {
 	var jobs []api.Job
 	for i := range 45 {
