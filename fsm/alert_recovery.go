@@ -97,37 +97,6 @@ func noteSuccessTime(stats *model.JobStats, r *model.Run) {
 	}
 }
 
-// countFailuresOfJob is countTroubles for the log formats that know only the job as a whole.
-func countFailuresOfJob(c *change, stats *model.JobStats, r *model.Run) {
-	if c.supports(model.FeatureConsecutiveFailures) {
-		stats.FailedInRow = failedInRow(stats.FailedInRow, r)
-	}
-	if c.supports(model.FeatureLastRunTimes) {
-		noteFailingSince(stats, r)
-	}
-	if c.supports(model.FeatureNewerSuccess) {
-		noteRecency(stats, r)
-	}
-}
-
-// noteFailingSince records since when a job has been failing.
-func noteFailingSince(stats *model.JobStats, r *model.Run) {
-	if r.State == model.RunFailed {
-		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
-	} else if r.State == model.RunSucceeded {
-		stats.FailingSince = 0
-	}
-}
-
-// noteRecency records how new a success must be to end the job's failures.
-func noteRecency(stats *model.JobStats, r *model.Run) {
-	if r.State == model.RunFailed {
-		stats.FailedFor = max(stats.FailedFor, recencyAt(r, r.EndedAt))
-	} else if r.State == model.RunSucceeded {
-		stats.FailedFor = 0
-	}
-}
-
 // failedInRow returns how many runs have failed in a row once a run has ended.
 func failedInRow(before int, ended *model.Run) int {
 	switch {
@@ -152,35 +121,4 @@ func (v *View) recencyOfProblem(e *model.Event) model.Time {
 		return recencyAt(run, e.OccurredAt)
 	}
 	return min(max(e.ScheduledAt, e.Until), e.OccurredAt)
-}
-
-// recountFailures fills in what older log formats did not record about a job, from the runs that are kept. Formats 1
-// and 2 did not count failures at all. It returns the latest failed run if the job's failure was unknown until now.
-func recountFailures(c *change, key model.JobKey) (unnoticed *model.Run) {
-	var success *model.Run
-	var failed []*model.Run
-	for r := range c.Runs(key) {
-		if r.State == model.RunSucceeded && (success == nil || r.EndedAt >= success.EndedAt) {
-			success = r
-		} else if r.State == model.RunFailed {
-			failed = append(failed, r)
-		}
-	}
-	stats := c.statsFor(key)
-	uncounted := stats.LastEndedAt == 0 && stats.FailedInRow == 0
-	for _, r := range failed {
-		if success != nil && r.EndedAt <= success.EndedAt || !uncounted && stats.FailedInRow == 0 {
-			continue
-		}
-		if uncounted {
-			stats.FailedInRow, unnoticed = stats.FailedInRow+1, r
-		}
-		noteFailingSince(stats, r)
-		noteRecency(stats, r)
-	}
-	if success != nil {
-		stats.LastSuccessAt = cmp.Or(stats.LastSuccessAt, success.EndedAt)
-	}
-	c.putStats(stats)
-	return unnoticed
 }

@@ -24,6 +24,7 @@
 //	cluster   the cluster's settings, log format and clock
 //	backup    writing, reading and restoring backups
 //	xxljob    the executors and handlers of XXL-JOB
+//	replay    functions that only logs and backups from before format 11 reach
 //
 // # Guarantees
 //

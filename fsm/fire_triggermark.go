@@ -166,20 +166,3 @@ func forgetMarks(c *change, node string) {
 		c.remove(tableMarks, row)
 	}
 }
-
-// moveMarksToRows converts the older layout when the format is raised.
-func moveMarksToRows(c *change) {
-	for _, old := range slices.Collect(c.WatchedJobs()) {
-		if len(old.Marks) == 0 {
-			continue
-		}
-		for _, m := range old.Marks {
-			if c.Node(m.Node) != nil {
-				putMark(c, old.JobKey(), m)
-			}
-		}
-		w := *old
-		w.Marks = nil
-		c.put(tableWatches, &w)
-	}
-}

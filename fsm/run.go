@@ -121,12 +121,6 @@ func noteStart(c *change, r, run *model.Run, at model.Time) {
 	}
 }
 
-// startsBefore reports whether a run is for a time before missed, a scheduled time that the run's job has missed. It
-// returns false if missed lies in the future, which happens after cluster time has been set back.
-func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
-	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
-}
-
 // addNode adds a node to the list of nodes on which a run has started attempts, unless the list is full. It also adds it
 // to the active runs that have called the run.
 func addNode(c *change, run *model.Run, id string) {

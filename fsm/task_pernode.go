@@ -17,17 +17,6 @@ func MayCutAgain(v *View, s *model.Shard) bool {
 	return len(s.Among) > 0 && !mayHaveBegun(s) && v.supports(model.FeatureLateAbsence)
 }
 
-// readyNodes is used only before FeatureLeaderCutsPerNodeTasks, when every node accepts every job.
-func (v *View) readyNodes() []string {
-	var ids []string
-	for n := range v.Nodes() {
-		if n.Status == model.NodeReady && len(ids) < model.MaxShards {
-			ids = append(ids, n.ID)
-		}
-	}
-	return ids
-}
-
 // CutTasks names the nodes that tasks with per_node are cut for: those that may take them,
 // by rules that Apply cannot evaluate. Each answer stands at its cut's place.
 type CutTasks struct {
