@@ -92,18 +92,3 @@ func (v *View) FirstOpenCall(run, task string) *model.RunTask {
 	}
 	return cmp.Or(First(v.openCalls(rt)), rt)
 }
-
-// BindingRule returns the shards block of the per_node task that has bound a run to its node, or nil.
-func (v *View) BindingRule(r *model.Run) *model.Shards {
-	for depth := r.CallDepth(); depth > 0 && r.BoundByCall() && v.CallBehind(r) != nil; depth-- {
-		caller := v.Run(r.UpstreamRunID)
-		if v.Spec(caller) == nil {
-			break
-		}
-		if t := v.TaskSpec(caller, r.Caller.Task); t != nil && t.CallsPerNode() {
-			return t.Shards
-		}
-		r = caller
-	}
-	return nil
-}

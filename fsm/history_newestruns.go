@@ -29,11 +29,6 @@ func (v *View) KeepsOutput(ref model.RunRef) bool {
 	return !run.State.Ended() || slices.Contains(v.newestRuns(run.JobKey()), run)
 }
 
-// RunsThatKeepOutput returns those of the runs for which KeepsOutput is true.
-func (v *View) RunsThatKeepOutput(runs []model.RunRef) []model.RunRef {
-	return slices.DeleteFunc(slices.Clone(runs), func(ref model.RunRef) bool { return !v.KeepsOutput(ref) })
-}
-
 // PastAgeLimit reports whether a run would have left the history if no runs were exempt from the age limit. Such a run
 // does not keep its workspace, or the records of its nodes.
 func (v *View) PastAgeLimit(r *model.Run, now model.Time) bool {

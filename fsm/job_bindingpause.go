@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -91,26 +90,6 @@ func (v *View) checkStaysBound(next *model.JobVersion) error {
 // stored in the run: no run of the job can start, so the order of its queue does not have to change.
 func (v *View) WaitsForResume(run *model.Run) bool {
 	return run.Held || run.State == model.RunPending && v.BindingPause(run.JobKey()) != nil
-}
-
-// ResumeAwaited describes the event for which a run waits if WaitsForResume is true. A run that is not held starts when
-// the binding pause ends, even if its job stays paused.
-func (v *View) ResumeAwaited(run *model.Run) string {
-	if p := v.BindingPause(run.JobKey()); p != nil {
-		return fmt.Sprintf("waiting for an admin to end the binding pause (rota resume %s)", p.PauseScope)
-	}
-	return "waiting for the job to be resumed"
-}
-
-// BindingPauseCause returns the binding pause that keeps a run from starting, as a cause, or nil. The job may have been
-// paused earlier and by someone else, so this differs from PauseCause.
-func (v *View) BindingPauseCause(run *model.Run) *model.Cause {
-	p := v.BindingPause(run.JobKey())
-	if p == nil || run.State != model.RunPending {
-		return nil
-	}
-	text := fmt.Sprintf("a binding pause was set%s at %s, with %s", model.By(p.By), p.At.Seconds(), p.PauseScope)
-	return &model.Cause{Kind: model.CausePaused, Text: text, By: p.By, From: p.At}
 }
 
 // retractBoundRuns takes back the armed attempts of the runs that an ordinary pause lets start, if the job is under a

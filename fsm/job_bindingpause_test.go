@@ -153,7 +153,7 @@ func TestAManualRunIsLateUnderABindingPause(t *testing.T) {
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true})
 	l.now += second
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
-	cause := l.view().BindingPauseCause(l.view().Run("manual"))
+	cause := BindingPauseCauseQuery(l.view(), l.view().Run("manual"))
 	if cause.From != l.now {
 		t.Errorf("the pause became binding at %s, not at %s", l.now, cause.From)
 	}

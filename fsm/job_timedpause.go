@@ -40,31 +40,6 @@ func pauseEndKey(j *model.Job) []byte {
 // TimedPauses yields the jobs whose individual pause ends automatically, the earliest end first.
 func (v *View) TimedPauses() iter.Seq[*model.Job] { return scan[model.Job](v, tableJobs, byDue, nil) }
 
-// ResumesAt returns the time at which the last pause that includes a job ends. It returns 0 if the job is not paused, or
-// if one of these pauses has no time limit.
-func (v *View) ResumesAt(j *model.Job) model.Time {
-	end, pauses := v.CurrentPause(j).Until, v.Settings().Pauses
-	if end == 0 || len(pauses) == 0 {
-		return end
-	}
-	version := v.Version(j.Key(), j.Version)
-	for _, p := range pauses {
-		if p.Ending || version == nil || !p.Has(version) {
-			continue
-		}
-		if p.Until == 0 {
-			return 0
-		}
-		end = max(end, p.Until)
-	}
-	return end
-}
-
-// StillPausedAt predicts whether a job that is paused now will still be paused at t.
-func (v *View) StillPausedAt(j *model.Job, t model.Time) bool {
-	return j.Paused && t <= cmp.Or(v.ResumesAt(j), t)
-}
-
 // shiftPauseEnds keeps the remaining length of individual pauses when cluster time is set. It includes deleted jobs,
 // because a rollback restores their pauses.
 func shiftPauseEnds(c *change, by model.Duration) {

@@ -81,8 +81,8 @@ func (c pauseCase) run(t *testing.T) {
 	}
 	v := l.view()
 	job := v.Job(key("a"))
-	if job.Paused != c.paused || v.ResumesAt(job) != c.resumes || v.CurrentPause(job).Reason != c.reason {
-		t.Errorf("paused %v until %s for %q, want %v until %s for %q", job.Paused, v.ResumesAt(job), v.CurrentPause(job).Reason, c.paused, c.resumes, c.reason)
+	if job.Paused != c.paused || ResumesAtQuery(v, job) != c.resumes || v.CurrentPause(job).Reason != c.reason {
+		t.Errorf("paused %v until %s for %q, want %v until %s for %q", job.Paused, ResumesAtQuery(v, job), v.CurrentPause(job).Reason, c.paused, c.resumes, c.reason)
 	}
 	if listed := First(v.TimedPauses()) != nil; listed != (job.PausedUntil != 0) {
 		t.Errorf("listed as a timed pause: %v, but the job is %+v", listed, job)

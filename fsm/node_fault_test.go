@@ -125,7 +125,7 @@ func TestAQuarantineEnds(t *testing.T) {
 	} {
 		l := threeNodes(t)
 		holding := func() (n int) {
-			for range l.view().QuarantinesOn("n1", l.now) {
+			for range QuarantinesOnQuery(l.view(), "n1", l.now) {
 				n++
 			}
 			return n

@@ -22,21 +22,6 @@ func (v *View) Quarantines() iter.Seq[*model.Quarantine] {
 	return scan[model.Quarantine](v, tableQuarantines, indexID, nil)
 }
 
-// QuarantinesOn yields those that hold on a node at a time, and are of the current version of their job.
-func (v *View) QuarantinesOn(node string, now model.Time) iter.Seq2[*model.Quarantine, *model.QuarantinedNode] {
-	return func(yield func(*model.Quarantine, *model.QuarantinedNode) bool) {
-		for q := range v.Quarantines() {
-			on := q.On(node, now)
-			if on == nil {
-				continue
-			}
-			if job := v.Job(q.JobKey()); job != nil && job.Version == q.Version && !yield(q, on) {
-				return
-			}
-		}
-	}
-}
-
 func quarantineKey(job model.JobKey, version uint64, task string) []byte {
 	return rowkey.AppendText(rowkey.Version(job, version), task)
 }

@@ -43,15 +43,3 @@ func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
 	}
 	return results, nil
 }
-
-// WorkReplacedBy returns the time by which the leader will have replaced the attempts of the named nodes, if they stay
-// silent. It returns 0 if no such attempt waits for a time, or if the log does not show that time yet.
-func WorkReplacedBy(v *View, names ...string) (latest model.Time) {
-	for _, name := range names {
-		n := v.NodeByName(name)
-		if n != nil && n.Revoked != nil && n.Revoked.Wait != 0 && v.HoldsAny(n.ID) {
-			latest = max(latest, n.Revoked.Since.Add(n.Revoked.Wait))
-		}
-	}
-	return latest
-}

@@ -286,13 +286,3 @@ func applyConfirmDead(c *change, cmd *ConfirmDead) (any, error) {
 	c.putNode(&n)
 	return nil, nil
 }
-
-// LatestLife returns the highest incarnation of a node that appears in the state, either in the node's row or in an
-// attempt that is assigned to it.
-func (v *View) LatestLife(n *model.Node) uint64 {
-	life := n.Incarnation
-	for s := range v.HeldBy(n.ID) {
-		life = max(life, s.Current.Incarnation)
-	}
-	return life
-}

@@ -311,13 +311,3 @@ func (v *View) TaskSpec(r *model.Run, name string) *model.Task {
 	}
 	return version.Task(name)
 }
-
-// WaitsForNode reports whether a shard belongs to a task with on_node_loss = "wait".
-func (v *View) WaitsForNode(s *model.Shard) bool {
-	version := v.Version(s.JobKey(), s.Version)
-	if version == nil {
-		return false
-	}
-	task := version.Task(s.Task)
-	return task != nil && task.WaitsForNode()
-}

@@ -184,20 +184,6 @@ func (v *View) LacksExecutor(s *model.Shard) bool {
 	return s.App != "" && v.CountExecutors(model.JobKey{Namespace: s.Namespace, Name: s.App}) == 0
 }
 
-// NoExecutorCause explains why an app cannot be called. It returns nil if the app has an executor.
-func (v *View) NoExecutorCause(app model.JobKey) *model.Cause {
-	cause := &model.Cause{Kind: model.CauseNoExecutor, App: app.Name}
-	switch {
-	case v.ExecutorApp(app) == nil:
-		cause.Kind, cause.Text = model.CauseNoApp, fmt.Sprintf("executor app %s is not declared: an admin must apply an executor_app block for it", app)
-	case v.CountExecutors(app) == 0:
-		cause.Text = fmt.Sprintf(`no executor of app %s is registered: check that the application is running, and that its admin address is a server's xxl_job_listen`, app)
-	default:
-		return nil
-	}
-	return cause
-}
-
 func executorKey(app model.JobKey, address string) []byte {
 	return rowkey.AppendText(rowkey.Job(app), address)
 }

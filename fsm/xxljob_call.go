@@ -86,17 +86,6 @@ func (v *View) Calls(app model.JobKey) iter.Seq[*model.Shard] {
 	return scan[model.Shard](v, tableShards, byCall, rowkey.Job(app))
 }
 
-// RunningCalls counts the attempts that each executor of an app is running.
-func (v *View) RunningCalls(app model.JobKey) map[string]int {
-	running := map[string]int{}
-	for s := range v.Calls(app) {
-		if address := s.Current.Call.Executor; address != "" {
-			running[address]++
-		}
-	}
-	return running
-}
-
 // RivalCalls yields the held shards of other runs that have the same first jobId as s. An executor refuses s while it is
 // running one of them.
 func (v *View) RivalCalls(s *model.Shard) iter.Seq[*model.Shard] {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -31,7 +32,7 @@ type Handlers struct {
 func (h *Handlers) client(v *fsm.View, key model.JobKey) (*xxljob.Client, error) {
 	app := v.ExecutorApp(key)
 	if app == nil {
-		return nil, errors.New(v.NoExecutorCause(key).Text)
+		return nil, errors.New(query.NoExecutorCause(v, key).Text)
 	}
 	token, err := h.Token(v, app)
 	if err != nil {
@@ -115,7 +116,7 @@ func (e *Engine) chooseExecutor(ctx context.Context, s *model.Shard, routing str
 		}
 		route.Generation = func(executor string) int { return e.nextGeneration(v, s, executor) }
 		if routing == model.RoutingLeastBusy {
-			route.Running = v.RunningCalls(app)
+			route.Running = query.RunningCalls(v, app)
 		}
 		if to.client, err = e.cfg.Handlers.client(v, app); err != nil {
 			return to, err

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -36,7 +37,7 @@ func (l *Leader) fenceLostNodes(ctx context.Context) error {
 			if now < next[n.ID] {
 				continue
 			}
-			err, pause, level := l.fenceNode(ctx, n, v.LatestLife(n)), fenceAgain, slog.LevelError
+			err, pause, level := l.fenceNode(ctx, n, query.LatestLife(v, n)), fenceAgain, slog.LevelError
 			if errors.Is(err, errHeard) { // as for some seconds after each loss
 				pause, level = heardAgain, slog.LevelInfo
 			} else if err != nil {
@@ -82,7 +83,7 @@ func (l *Leader) lostNodes(v *fsm.View) []*model.Node {
 // that wait for their node do not count: lost contact must not kill them, not even through a fence (rule 34).
 func mayStillRun(v *fsm.View, n *model.Node) bool {
 	for s := range v.HeldBy(n.ID) {
-		if s.Current.Incarnation > n.DeadLife && !v.WaitsForNode(s) {
+		if s.Current.Incarnation > n.DeadLife && !query.WaitsForNode(v, s) {
 			return true
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 const (
@@ -126,7 +127,7 @@ func (l *Leader) pruneJobs(ctx context.Context, jobs []model.JobKey, forget bool
 // countRows gives the rows that stand for many times their own number, where Apply could not.
 func (l *Leader) countRows(ctx context.Context) {
 	v := l.Store.Read()
-	timesOf := func(f *model.Fire) fsm.Times {
+	timesOf := func(f *model.Fire) query.Times {
 		if block := v.ScheduleOf(f); block != nil {
 			if s, err := CompileSchedule(f.JobKey(), block); err == nil {
 				return s
@@ -136,8 +137,8 @@ func (l *Leader) countRows(ctx context.Context) {
 	}
 	var counts []fsm.RowCount
 	for f := range v.Catalog().Fires(catalog.FireQuery{Many: true}) {
-		if row := f.Row(); ctx.Err() == nil && v.Uncounted(row) && decidedPast(v, row) {
-			counts = append(counts, fsm.RowCount{Job: row.JobKey(), Row: f.At, Times: v.OwnTimes(row, model.Range{}, timesOf)})
+		if row := f.Row(); ctx.Err() == nil && query.Uncounted(v, row) && decidedPast(v, row) {
+			counts = append(counts, fsm.RowCount{Job: row.JobKey(), Row: f.At, Times: query.OwnTimes(v, row, model.Range{}, timesOf)})
 		}
 	}
 	for some := range slices.Chunk(counts, pruneBatch) {

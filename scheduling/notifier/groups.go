@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 const (
@@ -132,7 +133,7 @@ func (g *grouper) merge(subject string, regions []string) model.Condition {
 		}
 	}
 	text := group.String()
-	if by := fsm.WorkReplacedBy(g.view, group.Names...); by != 0 && g.event == model.EventNodeLost {
+	if by := query.WorkReplacedBy(g.view, group.Names...); by != 0 && g.event == model.EventNodeLost {
 		text += "; their running work will be replaced by " + by.Seconds() + "; for each machine that is off, skip the wait with: rota node confirm-dead NODE"
 	}
 	return model.Condition{Event: g.event, Subject: subject, Text: text}

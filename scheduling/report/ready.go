@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -125,7 +126,7 @@ func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) 
 		return kindOfWait(s.Wait), "" // Ready adds the reason
 	}
 	if t.View.WaitsForResume(r) {
-		return api.WaitsJob, t.View.ResumeAwaited(r)
+		return api.WaitsJob, query.ResumeAwaited(t.View, r)
 	}
 	for blocker := range t.View.Blockers(r) {
 		return api.WaitsRun, "waiting for run " + blocker.ID + " of the same job to end"

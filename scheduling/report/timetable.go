@@ -3,9 +3,9 @@ package report
 import (
 	"cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -67,7 +67,7 @@ func (s *State) timetableOfRow(f *model.Fire) (table cronspec.Timetable) {
 
 // ownTimes counts the times in a range that a row stands for, and no other.
 func (s *State) ownTimes(f *model.Fire, r model.Range) int {
-	return s.OwnTimes(f, r, func(f *model.Fire) fsm.Times {
+	return query.OwnTimes(s.View, f, r, func(f *model.Fire) query.Times {
 		if table := s.timetableOfRow(f); table != nil {
 			return table[0]
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
@@ -134,7 +135,7 @@ func (e *explanation) paused(job *model.Job) {
 
 // pauseTerms adds the reason for a job's pause, and the time at which it ends.
 func (e *explanation) pauseTerms(job *model.Job) {
-	pause, resumes := e.state.CurrentPause(job), e.state.ResumesAt(job)
+	pause, resumes := e.state.CurrentPause(job), query.ResumesAt(e.state.View, job)
 	if pause.Reason != "" {
 		e.line("Reason for the pause: %s", pause.Reason)
 	}

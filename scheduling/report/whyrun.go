@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -136,7 +137,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if cause := e.causeOnLostNode(r); cause != nil {
 		return cause
 	}
-	if cause := e.state.BindingPauseCause(r); cause != nil {
+	if cause := query.BindingPauseCause(e.state.View, r); cause != nil {
 		e.suggestUnbinding(r.Held)
 		return cause
 	}

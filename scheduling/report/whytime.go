@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -273,7 +274,7 @@ func (e *explanation) explainComing(due cronspec.Due) {
 	reason := due.Skip()
 	if e.job.Row != nil {
 		job := *e.job.Row
-		job.Paused = e.state.StillPausedAt(&job, due.Time)
+		job.Paused = query.StillPausedAt(e.state.View, &job, due.Time)
 		reason = e.state.ReasonToSkip(&job, due.Time, reason)
 	}
 	if reason == "" {

@@ -45,7 +45,7 @@ func conflicting(fires []model.Fire) bool {
 }
 
 // mayOverlap reports whether two rows are skipped ranges of different schedules, of which one has no count, or which a
-// restore has both skipped. Each covers only the times of its schedule, and fsm.View.OwnTimes counts a time that they
+// restore has both skipped. Each covers only the times of its schedule, and query.OwnTimes counts a time that they
 // share once.
 func mayOverlap(a, b model.Fire) bool {
 	isRange := func(f model.Fire) bool { return f.Until != 0 && f.Outcome == model.OutcomeSkipped }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -31,8 +32,8 @@ func (p *player) confirmWiped() {
 func confirmAwaited(ctx context.Context, leader *Node, present map[string]bool) {
 	v := leader.store.Read()
 	for s := range v.Held() {
-		if n := v.Node(s.Current.Node); !present[n.ID] && v.WaitsForNode(s) {
-			proof := fsm.ConfirmDead{At: leader.agent.Now(), ID: n.ID, Life: v.LatestLife(n), By: "operator"}
+		if n := v.Node(s.Current.Node); !present[n.ID] && query.WaitsForNode(v, s) {
+			proof := fsm.ConfirmDead{At: leader.agent.Now(), ID: n.ID, Life: query.LatestLife(v, n), By: "operator"}
 			_, _, _ = leader.agent.Propose(ctx, model.OpConfirmDead, proof) // the next round tries again
 			return
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -176,7 +177,7 @@ func TestTheWaitFollowsTheAge(t *testing.T) {
 				c.isolate(c.node(first.Node))
 				cut := time.Now()
 				c.Run(5 * time.Second)
-				announced := fsm.WorkReplacedBy(c.freshest().Read(), first.Node).Time().Sub(cut)
+				announced := query.WorkReplacedBy(c.freshest().Read(), first.Node).Time().Sub(cut)
 				if f := c.finding(c.Leader(), "nodes"); !strings.Contains(fmt.Sprint(f.Problems), "confirm-dead "+first.Node) {
 					t.Errorf("health does not name the command that ends the wait: %+v", f)
 				}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
@@ -36,7 +37,7 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 		if n == nil || alive[n.ID] && n.Revoked == nil {
 			return ""
 		}
-		if v.WaitsForNode(s) {
+		if query.WaitsForNode(v, s) {
 			return fmt.Sprintf("node %s is unreachable, and the task is waiting for it (on_node_loss = \"wait\"); "+
 				"if the machine is off, run: rota node confirm-dead %s", n.Name, n.Name)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/fanout"
 	"github.com/rota-scheduler/rota/scheduling/leader/provider"
@@ -59,7 +60,7 @@ func (c *cluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (in
 	if n.ID == c.self.ID {
 		return 0, fmt.Errorf("%w: node %s is not dead, because it is serving this request", model.ErrConflict, n.Name)
 	}
-	life := c.store.Read().LatestLife(n)
+	life := query.LatestLife(c.store.Read(), n)
 	if heard, _ := c.leases.LastHeartbeat(n.ID); n.Worker && heard != 0 && time.Duration(c.clock.Mono()-heard) < c.timing.Lease {
 		return 0, fmt.Errorf("%w: worker %s is not dead, because it sends heartbeats: stop the machine, then try again after 10 s", model.ErrConflict, n.Name)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
@@ -18,7 +19,7 @@ func (a *Agent) keptRuns(_ context.Context, runs []model.RunRef) ([]model.RunRef
 	if !a.hasReplayed() {
 		return runs, nil
 	}
-	return a.store.Read().RunsThatKeepOutput(runs), nil
+	return query.RunsThatKeepOutput(a.store.Read(), runs), nil
 }
 
 // keepsCopies is like keptRuns for the copies of one run's output.

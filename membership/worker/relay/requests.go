@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/transport"
 )
@@ -93,7 +94,7 @@ func (s *session) keptRuns(ctx context.Context, body []byte) ([]byte, error) {
 	if err := s.relay.cfg.Ready(ctx); err != nil {
 		return nil, err
 	}
-	return json.Marshal(s.relay.cfg.Store.Read().RunsThatKeepOutput(runs))
+	return json.Marshal(query.RunsThatKeepOutput(s.relay.cfg.Store.Read(), runs))
 }
 
 // copyOutput handles a copy of output. Copies have a budget of their own, so that they cannot hold up reports.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 const (
@@ -200,7 +201,7 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 	case model.ScalePending:
 		return model.ScaleDraining, l.drainNode(ctx, v, step)
 	case model.ScaleDraining:
-		if v.HoldsAny(n.ID) || v.AwaitedWorkspaceRuns(n, l.Clock.NowIn(v)) > 0 || l.awaitsCopies(v, n) {
+		if v.HoldsAny(n.ID) || query.AwaitedWorkspaceRuns(v, n, l.Clock.NowIn(v)) > 0 || l.awaitsCopies(v, n) {
 			return step.State, nil
 		}
 		return model.ScaleRemoving, nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 // maxHolders is how many of the runs that take a pool or a node's room are named.
@@ -14,7 +15,7 @@ const maxHolders = 3
 
 // Cause returns what keeps a shard from starting that is due and pending or armed; nil if nothing is seen to.
 func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
-	if cause := e.view.BindingPauseCause(run); cause != nil {
+	if cause := query.BindingPauseCause(e.view, run); cause != nil {
 		return cause
 	}
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
@@ -30,7 +31,7 @@ func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
 	}
 	switch start, waits := readiness(e.view, run, s, e.now); {
 	case waits == noExecutor && start <= e.now:
-		return e.view.NoExecutorCause(model.JobKey{Namespace: s.Namespace, Name: s.App})
+		return query.NoExecutorCause(e.view, model.JobKey{Namespace: s.Namespace, Name: s.App})
 	case waits != noObstacle || start > e.now:
 		return nil
 	}

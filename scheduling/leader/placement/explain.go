@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 // Explainer finds out what pending shards wait for, by a snapshot and what the caller
@@ -39,7 +40,7 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	case s.Wait != nil:
 		return e.view.WaitCause(s).String()
 	case waits == jobPaused:
-		return e.view.ResumeAwaited(run)
+		return query.ResumeAwaited(e.view, run)
 	case s.Deferred:
 		return "waiting because max_parallel is reached"
 	case waits == firesRetract:
@@ -51,7 +52,7 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	case waits == runsBefore:
 		return "waiting for an earlier run of the same job to end; it uses no pool slots until then"
 	case waits == noExecutor:
-		return e.view.NoExecutorCause(model.JobKey{Namespace: s.Namespace, Name: s.App}).String()
+		return query.NoExecutorCause(e.view, model.JobKey{Namespace: s.Namespace, Name: s.App}).String()
 	}
 	return cmp.Or(e.causeNoPlace(run, s).String(), model.WaitsForLeader)
 }

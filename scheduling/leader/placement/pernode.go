@@ -197,7 +197,7 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 	if absent && n.Status != model.NodeLeft {
 		rule, _ := c.shardsOf(s)
 		if run != nil && run.BoundByCall() && !rule.ForEachNode() {
-			rule = c.view.BindingRule(run)
+			rule = bindingRule(c.view, run)
 		}
 		if rule.WaitsForAbsent() {
 			return ""

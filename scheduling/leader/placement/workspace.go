@@ -121,7 +121,7 @@ func (c *Cluster) workspaceLost(run *model.Run, s *model.Shard, rules *Rules) st
 		why = "is not the node for which the run was called"
 	case !mayEverTake(n, rules, s.Weight):
 		why = "does not meet the requirements of the run's tasks: " + whyNever(n, rules, s.Weight)
-	case c.has(n.ID), c.view.BindingRule(run).WaitsForAbsent():
+	case c.has(n.ID), bindingRule(c.view, run).WaitsForAbsent():
 		return ""
 	case n.Status.Drains() && !n.FinishesWorkspaces(c.now):
 		why = "was drained, and the deadline of the drain has passed"
@@ -182,4 +182,19 @@ func (e *Explainer) causeAtWorkspace(r *Request) *model.Cause {
 		e.usageOfNode(n.ID).addTo(cause)
 	}
 	return cause
+}
+
+// bindingRule returns the shards block of the per_node task that has bound a run to its node, or nil.
+func bindingRule(v *fsm.View, r *model.Run) *model.Shards {
+	for depth := r.CallDepth(); depth > 0 && r.BoundByCall() && v.CallBehind(r) != nil; depth-- {
+		caller := v.Run(r.UpstreamRunID)
+		if v.Spec(caller) == nil {
+			break
+		}
+		if t := v.TaskSpec(caller, r.Caller.Task); t != nil && t.CallsPerNode() {
+			return t.Shards
+		}
+		r = caller
+	}
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 )
 
 // pipeline returns a job with a workspace whose task "second" has three shards and follows the task "first".
@@ -109,7 +110,7 @@ func TestADrainingNodeFinishesItsWorkspacesInAFullCluster(t *testing.T) {
 		t.Errorf("placed on %q, want three shards on the draining node %s", got, first.Node)
 	}
 	v := s.Store.Read()
-	if got := v.AwaitedWorkspaceRuns(v.Node(first.Node), s.now); got != 1 || len(slices.Collect(v.HeldBy(first.Node))) != 3 {
+	if got := query.AwaitedWorkspaceRuns(v, v.Node(first.Node), s.now); got != 1 || len(slices.Collect(v.HeldBy(first.Node))) != 3 {
 		t.Errorf("the drain waits for %d runs, or Apply has refused the shards", got)
 	}
 }

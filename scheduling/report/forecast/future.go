@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -92,7 +93,7 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 	s := e.series
 	found := finding{model.VerdictRuns, rankFine, s.first.Time, s.Count, nil}
 	switch {
-	case f.view.StillPausedAt(e.job.Row, s.first.Time):
+	case query.StillPausedAt(f.view, e.job.Row, s.first.Time):
 		return finding{model.VerdictSkipped, rankIntended, s.first.Time, f.countPaused(e), f.pauseCause}
 	case e.job.Row.Shadow:
 		return finding{model.VerdictSkipped, rankIntended, s.first.Time, s.Count, shadowCause}
@@ -117,10 +118,10 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 // countPaused returns how many times of a series come before the job is resumed.
 func (f *forecaster) countPaused(e *entry) int {
 	s := e.series
-	if f.view.StillPausedAt(e.job.Row, s.to-1) {
+	if query.StillPausedAt(f.view, e.job.Row, s.to-1) {
 		return s.Count
 	}
-	return s.table.Tally(model.Range{From: s.first.Time, To: f.view.ResumesAt(e.job.Row) + 1}, &f.calendar).Count
+	return s.table.Tally(model.Range{From: s.first.Time, To: query.ResumesAt(f.view, e.job.Row) + 1}, &f.calendar).Count
 }
 
 // blocked is the finding about a job that cannot get on within the range. If it cannot even start, a start

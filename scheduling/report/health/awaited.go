@@ -3,8 +3,8 @@ package health
 import (
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -14,7 +14,7 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 	for n := range h.View.RevokedNodes() {
 		var jobs []string
 		for s := range h.View.HeldBy(n.ID) {
-			if h.View.WaitsForNode(s) {
+			if query.WaitsForNode(h.View, s) {
 				jobs = append(jobs, s.JobKey().String())
 			}
 		}
@@ -51,7 +51,7 @@ func (h *Health) describeUnreportedLossWait() string {
 	}
 	var names []string
 	for n := range h.View.RevokedNodes() {
-		if !lost[n.ID] && fsm.WorkReplacedBy(h.View, n.Name) != 0 {
+		if !lost[n.ID] && query.WorkReplacedBy(h.View, n.Name) != 0 {
 			names = append(names, n.Name)
 		}
 	}
@@ -64,7 +64,7 @@ func (h *Health) describeUnreportedLossWait() string {
 // describeLossWait says when the work of silent nodes will be replaced, and how to end that wait. The result continues a
 // sentence, and is empty if no work waits for a time.
 func (h *Health) describeLossWait(nodes ...string) string {
-	by := fsm.WorkReplacedBy(h.View, nodes...)
+	by := query.WorkReplacedBy(h.View, nodes...)
 	switch {
 	case by == 0:
 		return ""

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -87,8 +88,8 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 	row.NeededForQuorum = c.neededForQuorum(node)
 	row.AwaitingVotes = row.NeededForQuorum && node.Status.Drains() && c.votesAreMoving(v, node)
 	row.CopyingOutput = row.Health == string(model.HealthOK) && node.AwaitsCopies(row.Measured)
-	row.WorkspaceRuns = v.Whole().AwaitedWorkspaceRuns(node, c.Now)
-	for range v.QuarantinesOn(node.ID, c.Now) {
+	row.WorkspaceRuns = query.AwaitedWorkspaceRuns(v.Whole(), node, c.Now)
+	for range query.QuarantinesOn(v, node.ID, c.Now) {
 		row.Quarantined++
 	}
 	return row

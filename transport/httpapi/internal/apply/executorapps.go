@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -44,7 +45,7 @@ func appWarnings(before *fsm.View, put *api.PutJobs) (warnings []string) {
 		for _, name := range job.Apps() {
 			if key := (model.JobKey{Namespace: job.Namespace, Name: name}); !known[key] {
 				known[key] = true
-				warnings = append(warnings, fmt.Sprintf("job %s: its runs will wait, because %s", job.Key(), before.NoExecutorCause(key)))
+				warnings = append(warnings, fmt.Sprintf("job %s: its runs will wait, because %s", job.Key(), query.NoExecutorCause(before, key)))
 			}
 		}
 		if len(tokens) == 0 {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -26,7 +27,7 @@ func (a *API) ListApps(r *http.Request) (pipeline.Reader, error) {
 		Item: func(v *fsm.View, app *model.ExecutorApp) (api.ListedApp, uint64) {
 			row := api.ListedApp{ExecutorApp: *app, TokenMissing: v.Secret(app.Namespace, app.TokenSecret) == nil}
 			row.Executors = v.CountExecutors(app.Key())
-			for _, n := range v.RunningCalls(app.Key()) {
+			for _, n := range query.RunningCalls(v, app.Key()) {
 				row.Running += n
 			}
 			return row, 0
@@ -47,7 +48,7 @@ func (a *API) ListExecutors(r *http.Request) (pipeline.Reader, error) {
 				continue
 			}
 			if running[e.Key()] == nil {
-				running[e.Key()] = v.Watch.RunningCalls(e.Key())
+				running[e.Key()] = query.RunningCalls(v.Watch, e.Key())
 			}
 			if rows = append(rows, api.ListedExecutor{Executor: *e, Running: running[e.Key()][e.Address]}); len(rows) > p.Size {
 				break

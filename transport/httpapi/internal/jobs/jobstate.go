@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
@@ -170,7 +171,7 @@ func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, 
 	}
 	err := fmt.Errorf("job %s is %s, but %d starts that were already assigned to nodes were %w: %s",
 		key, what, len(left), respond.ErrTimeout, respond.Few(names))
-	i := slices.IndexFunc(left, v.WaitsForNode)
+	i := slices.IndexFunc(left, func(s *model.Shard) bool { return query.WaitsForNode(v, s) })
 	if i < 0 {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -15,7 +16,7 @@ func JobOf(s *report.State, job *model.Job) api.Job {
 	v, now, key := s.View, s.Now, job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key), Silence: v.SilenceOfJob(key, now)}
 	if job.Paused {
-		row.Pause, row.ResumesAt = new(v.CurrentPause(job)), v.ResumesAt(job)
+		row.Pause, row.ResumesAt = new(v.CurrentPause(job)), query.ResumesAt(v, job)
 	}
 	for run := range v.Runs(key) {
 		addRun(&row, run, now)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
@@ -22,7 +23,7 @@ func (a *API) GetNodeDetails(r *http.Request) (pipeline.Reader, error) {
 		c := a.Lookup.NodeStates(r.Context())
 		top := report.Top{View: v.Now, Now: c.Now, Waiting: func(*model.Shard) string { return "" }, NodeID: node.ID, Limit: api.DefaultTopRows}
 		details := api.NodeDetails{Node: c.NodeOf(v.Watch, node), Time: c.Now, Attempts: top.Shards().Running, Quarantined: []api.QuarantinedTask{}}
-		for q, on := range v.Watch.QuarantinesOn(node.ID, c.Now) {
+		for q, on := range query.QuarantinesOn(v.Watch, node.ID, c.Now) {
 			details.Quarantined = append(details.Quarantined, api.QuarantinedTask{Namespace: q.Namespace, Job: q.Job, Task: q.Task, Reason: on.Reason, Until: on.Until})
 		}
 		return pipeline.Reply{Body: details}, nil
