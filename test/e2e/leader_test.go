@@ -22,11 +22,18 @@ const (
 )
 
 // TestKillLeader kills the leader three times in a row, in a moment in which
-// nothing runs. There is a new one soon, no fire is lost or doubled, and the
+// nothing runs. There is a new one, no fire is lost or doubled, and the
 // killed node comes back to the same state.
 //
 //rota:suite quick
-func TestKillLeader(t *testing.T) {
+func TestKillLeader(t *testing.T) { killLeader(t, settleWithin) }
+
+// TestAKilledLeaderIsReplacedQuickly is like TestKillLeader, but also limits the time of each election.
+//
+//rota:suite long
+func TestAKilledLeaderIsReplacedQuickly(t *testing.T) { killLeader(t, leaderWithin) }
+
+func killLeader(t *testing.T, within time.Duration) {
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, loadedJobs)
 	for range 3 {
@@ -40,8 +47,8 @@ func TestKillLeader(t *testing.T) {
 		found := cluster.NextLeader(t, c, old.Name, killed)
 		writing.Wait()
 		t.Logf("leader %s killed: %s leads after %s, writes through every node after %s", old.Name, found.Name, found.After, written)
-		if found.After > leaderWithin {
-			t.Errorf("a new leader took %s, want at most %s", found.After, leaderWithin)
+		if found.After > within {
+			t.Errorf("a new leader took %s, want at most %s", found.After, within)
 		}
 		old.Start()
 		c.WaitReady()

@@ -79,12 +79,17 @@ func TestOpenReleased(t *testing.T) {
 			e.waitSnapshots()
 			e.reopen(before)
 		})
-		t.Run(r.String()+"/one server", func(t *testing.T) {
-			t.Parallel()
-			e := newEstate(t, r, r.Program(t), 1)
-			e.reopen(e.remember())
-		})
+		t.Run(r.String()+"/one server", func(t *testing.T) { openOneServer(t, r) })
 	}
+}
+
+// TestOpenLatestRelease is the part of TestOpenReleased that needs no program besides that of the latest release.
+func TestOpenLatestRelease(t *testing.T) { openOneServer(t, latest) }
+
+func openOneServer(t *testing.T, r release) {
+	t.Parallel()
+	e := newEstate(t, r, r.Program(t), 1)
+	e.reopen(e.remember())
 }
 
 // reopen stops all nodes, starts the current program on their data, and checks that nothing is missing.

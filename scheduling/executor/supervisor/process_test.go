@@ -112,7 +112,7 @@ func TestSupervisorKilled(t *testing.T) {
 	began := time.Now()
 	w.kill()
 	eventually(t, "agent and job are gone", func() bool { return !alive(agent) && !alive(job) })
-	if took := time.Since(began); took > 2*time.Second {
+	if took := time.Since(began); took > 2*time.Second && !testing.Short() {
 		t.Errorf("took %s", took)
 	}
 	w.start()

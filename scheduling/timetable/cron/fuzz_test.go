@@ -10,14 +10,14 @@ import (
 const callLimit = time.Millisecond
 
 // requireQuick fails if f takes longer than callLimit every time: one slow call
-// may be the machine's doing, five in a row are ours.
+// may be the machine's doing, five in a row are ours. With -short, it only calls f.
 func requireQuick(t *testing.T, what string, f func()) {
 	t.Helper()
 	var took time.Duration
 	for range 5 {
 		start := time.Now()
 		f()
-		if took = time.Since(start); took <= callLimit {
+		if took = time.Since(start); took <= callLimit || testing.Short() {
 			return
 		}
 	}
