@@ -2,7 +2,7 @@
 //
 //	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|race|system|long|custom [arguments of go test]
 //
-// Each of these plans consists of stages, and each stage is one "go test" command; plan.go lists them. A test names its
+// Each of these plans consists of stages of "go test" commands, which plan.go lists. A test names its
 // suite in its own comment; see tests.go. The command prints the result of each package and the output of failed tests.
 // It ends with the duration of each stage, the slowest tests, and every skipped test with its reason. The quick plan omits
 // the last two lists unless -v or -strict is set.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,19 +11,23 @@ import (
 	"strings"
 )
 
-// A selection is what a stage passes to the go command.
-type selection struct {
+// A batch is what one go command runs. That command selects tests by name in all its packages, so a stage needs a second
+// batch if two packages have a test of the same name, and it runs only one of them.
+type batch struct {
 	// packages have at least one selected test. They are relative to the root of the module, such as "./fsm".
 	packages []string
-	// run and skip are the names of the tests in those packages that are selected, and of those that are not.
-	run, skip []string
+	// selected says for the name of each test in those packages whether it runs.
+	selected map[string]bool
 }
 
-// resolve returns the packages and tests of a stage.
-func (s stage) resolve(ctx context.Context) (selected selection, err error) {
+// resolve returns the packages and tests of a stage. A stage without packages has one empty batch.
+func (s stage) resolve(ctx context.Context) (batches []*batch, err error) {
+	if len(s.packages) == 0 {
+		return []*batch{{}}, nil
+	}
 	packages, err := listPackages(ctx, s.packages)
 	if err != nil {
-		return selected, err
+		return nil, err
 	}
 	for _, pkg := range packages {
 		if slices.Contains(s.except, pkg) {
@@ -30,28 +35,29 @@ func (s stage) resolve(ctx context.Context) (selected selection, err error) {
 		}
 		tests, err := testsOf(pkg)
 		if err != nil {
-			return selected, err
+			return nil, err
 		}
 		if !slices.ContainsFunc(tests, s.takes) {
 			continue
 		}
-		selected.packages = append(selected.packages, pkg)
+		i := slices.IndexFunc(batches, func(b *batch) bool { return s.agrees(b, tests) })
+		if i < 0 {
+			i, batches = len(batches), append(batches, &batch{selected: map[string]bool{}})
+		}
+		batches[i].packages = append(batches[i].packages, pkg)
 		for _, t := range tests {
-			if s.takes(t) {
-				selected.run = append(selected.run, t.name)
-			} else {
-				selected.skip = append(selected.skip, t.name)
-			}
+			batches[i].selected[t.name] = s.takes(t)
 		}
 	}
-	slices.Sort(selected.run)
-	slices.Sort(selected.skip)
-	for _, name := range selected.skip {
-		if _, both := slices.BinarySearch(selected.run, name); both {
-			return selected, fmt.Errorf("two packages have a %s, but the stage runs only one, and go test selects tests by name: rename one", name)
-		}
-	}
-	return selected, nil
+	return batches, nil
+}
+
+// agrees reports whether a batch treats the name of each test as the stage treats that test.
+func (s stage) agrees(b *batch, tests []test) bool {
+	return !slices.ContainsFunc(tests, func(t test) bool {
+		runs, named := b.selected[t.name]
+		return named && runs != s.takes(t)
+	})
 }
 
 // takes reports whether the stage runs a test of one of its packages.
@@ -60,22 +66,26 @@ func (s stage) takes(t test) bool {
 }
 
 // args returns the arguments of go test, with the shorter of the two lists of names.
-func (s selection) args() []string {
-	pattern := func(names []string) string { return "^(" + strings.Join(names, "|") + ")$" }
-	switch {
-	case len(s.skip) == 0:
-		return s.packages
-	case len(s.skip) < len(s.run):
-		return append([]string{"-skip=" + pattern(s.skip)}, s.packages...)
+func (b *batch) args() []string {
+	var run, skip []string
+	for _, name := range slices.Sorted(maps.Keys(b.selected)) {
+		if b.selected[name] {
+			run = append(run, name)
+		} else {
+			skip = append(skip, name)
+		}
 	}
-	return append([]string{"-run=" + pattern(s.run)}, s.packages...)
+	switch {
+	case len(skip) == 0:
+		return b.packages
+	case len(skip) < len(run):
+		return append([]string{"-skip=^(" + strings.Join(skip, "|") + ")$"}, b.packages...)
+	}
+	return append([]string{"-run=^(" + strings.Join(run, "|") + ")$"}, b.packages...)
 }
 
 // listPackages returns the packages that match the patterns and have tests, in the form "./fsm".
 func listPackages(ctx context.Context, patterns []string) (packages []string, err error) {
-	if len(patterns) == 0 {
-		return nil, nil
-	}
 	const withTests = "{{if or .TestGoFiles .XTestGoFiles}}{{.Module.Dir}}\t{{.Dir}}{{end}}"
 	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-find", "-f", withTests}, patterns...)...)
 	cmd.Stderr = os.Stderr

@@ -8,17 +8,19 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// selections returns what each stage of the named plans runs, with the stage itself.
-func selections(t *testing.T, names ...string) map[*stage]selection {
+// packagesByStage returns the packages that each stage of the named plans runs.
+func packagesByStage(t *testing.T, names ...string) map[*stage][]string {
 	t.Helper()
-	all := map[*stage]selection{}
+	all := map[*stage][]string{}
 	for _, name := range names {
 		for _, s := range slices.Concat(plans[name]...) {
-			selected, err := s.resolve(t.Context())
+			batches, err := s.resolve(t.Context())
 			if err != nil {
 				t.Fatalf("stage %s of the plan %s: %v", s.name, name, err)
 			}
-			all[&s] = selected
+			for _, b := range batches {
+				all[&s] = append(all[&s], b.packages...)
+			}
 		}
 	}
 	return all
@@ -33,17 +35,16 @@ func TestEveryTestRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gate, nightly := selections(t, "quick", "system"), selections(t, "long")
-	selections(t, "race")
+	gate, nightly := packagesByStage(t, "quick", "system"), packagesByStage(t, "long")
 	for _, pkg := range packages {
 		tests, err := testsOf(pkg)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, one := range tests {
-			runs := func(stages map[*stage]selection, matches func(*stage) bool) bool {
-				for s, selected := range stages {
-					if matches(s) && s.takes(one) && slices.Contains(selected.packages, pkg) {
+			runs := func(stages map[*stage][]string, matches func(*stage) bool) bool {
+				for s, packages := range stages {
+					if matches(s) && s.takes(one) && slices.Contains(packages, pkg) {
 						return true
 					}
 				}

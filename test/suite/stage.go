@@ -15,7 +15,7 @@ import (
 // interruptGrace is how long an interrupted stage has to exit before it is killed.
 const interruptGrace = 10 * time.Second
 
-// A stage is one "go test" command.
+// A stage is a group of tests that "go test" runs with the same flags.
 type stage struct {
 	name string
 	// packages are the patterns of the packages to test, and except lists packages to leave out.
@@ -72,24 +72,30 @@ func (r *runner) runLanes(ctx context.Context, lanes []lane, selected *regexp.Re
 func (r *runner) runStage(ctx context.Context, s stage) outcome {
 	began := time.Now()
 	r.report.printf("== %s\n", s.name)
-	selected, err := s.resolve(ctx)
-	if err != nil || len(s.packages) > 0 && len(selected.packages) == 0 {
-		return outcome{stage: s.name, err: err}
+	batches, err := s.resolve(ctx)
+	var cpu time.Duration
+	for _, b := range batches {
+		used, failure := r.runBatch(ctx, s, b)
+		cpu, err = cpu+used, errors.Join(err, failure)
 	}
-	cmd := r.command(ctx, s, selected)
+	return outcome{s.name, time.Since(began), cpu, err}
+}
+
+func (r *runner) runBatch(ctx context.Context, s stage, b *batch) (cpu time.Duration, err error) {
+	cmd := r.command(ctx, s, b)
 	output, err := cmd.StdoutPipe()
 	if err == nil {
 		err = cmd.Start()
 	}
 	if err != nil {
-		return outcome{stage: s.name, err: err}
+		return 0, err
 	}
 	err = errors.Join(r.report.read(s.name, output), cmd.Wait())
-	return outcome{s.name, time.Since(began), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), err}
+	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), err
 }
 
 // command returns the "go test" command of a stage. It leaves vet to "make lint".
-func (r *runner) command(ctx context.Context, s stage, selected selection) *exec.Cmd {
+func (r *runner) command(ctx context.Context, s stage, b *batch) *exec.Cmd {
 	args := []string{"go", "test", "-json", "-vet=off"}
 	env := append(os.Environ(), "ROTA_TEST_BUILDS="+r.builds)
 	if s.race {
@@ -102,7 +108,7 @@ func (r *runner) command(ctx context.Context, s stage, selected selection) *exec
 	if s.background {
 		args = append([]string{"nice", "-n", "19"}, args...)
 	}
-	args = slices.Concat(args, selected.args(), s.flags, r.flags)
+	args = slices.Concat(args, b.args(), s.flags, r.flags)
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
 	cmd.Env, cmd.Stderr = env, os.Stderr
 	// The go command does not forward signals to its test binaries, so signal the whole group.

@@ -68,7 +68,7 @@ func TestVerdict(t *testing.T) {
 		"another suite":          {stage{packages: []string{"./mixed"}, suite: quick}, refuseSkips, true, []string{"2 passed, 0 failed, 0 skipped"}},
 		"the named suite":        {stage{packages: []string{"./mixed", "./passes"}, suite: long}, refuseSkips, false, []string{"a long failure", "0 passed, 1 failed"}},
 		"an empty suite":         {stage{packages: []string{"./mixed"}, suite: system}, refuseSkips, true, []string{"0 passed, 0 failed"}},
-		"one name in two suites": {stage{packages: []string{"./mixed", "./twin"}, suite: quick}, refuseSkips, false, nil},
+		"one name in two suites": {stage{packages: []string{"./mixed", "./twin"}, suite: quick}, refuseSkips, true, []string{"3 passed, 0 failed"}},
 		"excluded packages": {
 			stage{packages: []string{"./..."}, except: []string{"./fails", "./exits", "./broken", "./skips", "./mixed", "./twin"}, background: true},
 			refuseSkips, true, []string{"1 passed, 0 failed, 0 skipped"},
