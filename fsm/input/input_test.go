@@ -254,3 +254,13 @@ func TestJSONIsReadOnce(t *testing.T) {
 		t.Errorf("%.0f allocations for %d levels", allocs, depth)
 	}
 }
+
+func TestLoneHalf(t *testing.T) {
+	for quoted, want := range map[string]string{
+		`"a\ud83d\ude00\\ud800"`: "", `"\ud800"`: `\ud800`, `"a\uDE00\ud83d"`: `\uDE00`, `"\ud83d\u0041"`: `\ud83d`, "\"\xff\"": "", "\"\xff\\ud800\"": `\ud800`,
+	} {
+		if got := LoneHalf([]byte(quoted)); got != want {
+			t.Errorf("%q: got %q, want %q", quoted, got, want)
+		}
+	}
+}

@@ -55,7 +55,7 @@ func explainStrictness(text []byte, err *jsontext.SyntacticError) *Error {
 	if errors.Is(err, jsontext.ErrDuplicateName) {
 		return errorIn(text, at, pointer.Parent(), "the key %q appears twice in one object: remove one of them", pointer.LastToken())
 	}
-	problem := LoneHalf(text[at:]) + isHalf
+	problem := escapeAt(text, at) + isHalf
 	d := decoderAfter(text, at)
 	if kind, read := d.StackIndex(d.StackDepth()); kind == '{' && read%2 == 1 {
 		problem = "one of its keys: " + problem
@@ -95,38 +95,18 @@ func decoderAfter(text []byte, offset int) *jsontext.Decoder {
 
 const isHalf = ` is half of a surrogate pair: write both halves, as in \ud83d\ude00, or the character itself`
 
-// LoneHalf returns the first escape in a JSON text, such as \ud800, that is one half of a
-// character in UTF-16 without the other: encoding/json puts a replacement character there. It
-// is empty if there is none. raw must be valid JSON.
-func LoneHalf(raw []byte) string {
-	for i := 0; ; {
-		next := bytes.IndexByte(raw[i:], '\\')
-		if next < 0 {
-			return ""
-		}
-		i += next
-		switch unit := escapedUnit(raw[i:]); {
-		case unit < 0xD800 || unit > 0xDFFF:
-			i += 2
-		case unit < 0xDC00 && escapedUnit(raw[i+6:]) >= 0xDC00 && escapedUnit(raw[i+6:]) <= 0xDFFF:
-			i += 12
-		default:
-			return string(raw[i : i+6])
-		}
+// LoneHalf returns the first escape in a JSON string, such as \ud800, that is one half of a surrogate pair without the
+// other, or "". encoding/json would replace it with U+FFFD. quoted must be valid JSON.
+func LoneHalf(quoted []byte) string {
+	quoted = bytes.ToValidUTF8(quoted, []byte("?"))
+	_, err := jsontext.NewDecoder(bytes.NewBuffer(quoted)).ReadValue()
+	if bad, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		return escapeAt(quoted, int(bad.ByteOffset))
 	}
+	return ""
 }
 
-// escapedUnit returns the number of the \uXXXX that a text begins with, or -1.
-func escapedUnit(raw []byte) int {
-	if len(raw) < 6 || raw[0] != '\\' || raw[1] != 'u' {
-		return -1
-	}
-	unit, err := strconv.ParseUint(string(raw[2:6]), 16, 16)
-	if err != nil {
-		return -1
-	}
-	return int(unit)
-}
+func escapeAt(text []byte, at int) string { return string(text[at:min(at+len(`\ud800`), len(text))]) }
 
 // misfit says why the value that a text begins with cannot be decoded.
 func misfit(text []byte, err *jsonv2.SemanticError) string {

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"cmp"
 	"encoding/json"
 	"encoding/json/jsontext"
 	"errors"
@@ -63,7 +64,7 @@ func (w *weigher) weigh(t reflect.Type) {
 		return
 	}
 	_, _ = w.ReadToken()
-	for element := elementOf(t); w.left >= 0; {
+	for w.left >= 0 {
 		switch next := w.PeekKind(); {
 		case next == '}' || next == ']':
 			_, _ = w.ReadToken()
@@ -71,9 +72,14 @@ func (w *weigher) weigh(t reflect.Type) {
 		case kind == '{':
 			key, _ := w.ReadToken()
 			w.weigh(w.member(t, key.String()))
+		case t.Kind() == reflect.Slice || t.Kind() == reflect.Array:
+			w.left -= sizeOf(t.Elem())
+			w.weigh(t.Elem())
+		case t.Kind() == reflect.Interface:
+			w.left -= sizeOf(t)
+			w.weigh(t)
 		default:
-			w.left -= sizeOf(element)
-			w.weigh(element)
+			w.weigh(nil)
 		}
 	}
 }
@@ -82,9 +88,7 @@ func (w *weigher) weigh(t reflect.Type) {
 func (w *weigher) member(t reflect.Type, key string) reflect.Type {
 	switch t.Kind() {
 	case reflect.Struct:
-		if f := fieldOf(fieldsOf(t), key); f != nil {
-			return f.kind
-		}
+		return fieldsOf(t)[fold(key)]
 	case reflect.Map:
 		w.left -= entryBytes + len(key) + sizeOf(t.Elem())
 		return t.Elem()
@@ -95,67 +99,31 @@ func (w *weigher) member(t reflect.Type, key string) reflect.Type {
 	return nil
 }
 
-// elementOf returns the type of the elements of an array that is decoded into type t.
-func elementOf(t reflect.Type) reflect.Type {
-	switch {
-	case t.Kind() == reflect.Interface:
-		return t
-	case t.Kind() == reflect.Slice || t.Kind() == reflect.Array:
-		return t.Elem()
-	}
-	return nil
-}
-
 func sizeOf(t reflect.Type) int {
-	switch {
-	case t == nil:
-		return 0
-	case t.Kind() == reflect.Interface:
+	if t.Kind() == reflect.Interface {
 		return entryBytes
 	}
 	return max(int(t.Size()), leastBytes) //nolint:gosec // a type is small
 }
 
-// field is a part of a struct, by its name in JSON.
-type field struct {
-	name string
-	kind reflect.Type
-}
-
-// structFields has the answers of fieldsOf, by type. To find them costs more than to decode a small request.
+// structFields caches the results of fieldsOf, which take longer to compute than a small request takes to decode.
 var structFields sync.Map
 
-// fieldsOf returns the fields of a struct as encoding/json finds them.
-func fieldsOf(t reflect.Type) []field {
+// fieldsOf returns the types of the fields of a struct, by their folded names in JSON.
+func fieldsOf(t reflect.Type) map[string]reflect.Type {
 	if fields, known := structFields.Load(t); known {
-		return fields.([]field)
+		return fields.(map[string]reflect.Type)
 	}
-	fields := []field{}
+	fields := map[string]reflect.Type{}
 	for _, f := range reflect.VisibleFields(t) {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if !f.IsExported() || name == "-" || f.Anonymous && name == "" {
-			continue
+		if key := fold(cmp.Or(name, f.Name)); f.IsExported() && name != "-" && (!f.Anonymous || name != "") && fields[key] == nil {
+			fields[key] = f.Type
 		}
-		if name == "" {
-			name = f.Name
-		}
-		fields = append(fields, field{name, f.Type})
 	}
 	structFields.Store(t, fields)
 	return fields
 }
 
-// fieldOf returns the field that a key is decoded into, whatever its letter case, or nil.
-func fieldOf(fields []field, key string) *field {
-	for i := range fields {
-		if fields[i].name == key {
-			return &fields[i]
-		}
-	}
-	for i := range fields {
-		if strings.EqualFold(fields[i].name, key) {
-			return &fields[i]
-		}
-	}
-	return nil
-}
+// fold gives the same result for all keys that the decoder treats as equal, including those with "ſ" or the Kelvin sign.
+func fold(key string) string { return strings.ToLower(strings.ToUpper(key)) }

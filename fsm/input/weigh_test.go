@@ -24,6 +24,7 @@ func TestJSONIsWeighedBeforeItIsDecoded(t *testing.T) {
 	}{
 		"structs":               {`{"items":` + many + `}`, true},
 		"a key in another case": {`{"ITEM\u0053":` + many + `}`, true},
+		"a key with a long s":   {`{"itemſ":` + many + `}`, true},
 		"text after the value":  {`{"items":` + many + `} x`, true},
 		"a repeated map key":    {`{"table":{` + strings.Repeat(`"a":[],`, 100_000) + `"a":[]}}`, true},
 		"values of any type":    {`{"any":` + many + `}`, true},

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"slices"
@@ -174,28 +175,18 @@ func (p *jsonPlaces) of(list string, i int) hcl.Range {
 func placesOf(src Source) *jsonPlaces {
 	text := src.Bytes
 	places := &jsonPlaces{src: src, lists: map[string][]hcl.Range{}}
-	tokens := json.NewDecoder(bytes.NewReader(text))
+	tokens := jsontext.NewDecoder(bytes.NewBuffer(text))
 	pos, list := hcl.InitialPos, ""
-	for depth := 0; ; {
-		token, err := tokens.Token()
-		if err != nil {
-			return places
-		}
-		offset := int(tokens.InputOffset())
-		switch token {
-		case json.Delim('{'), json.Delim('['):
-			if depth++; depth == 3 {
-				pos = advance(pos, text, offset-1)
-				places.lists[list] = append(places.lists[list], hcl.Range{Filename: src.Name, Start: pos, End: pos})
-			}
-		case json.Delim('}'), json.Delim(']'):
-			depth--
-		default:
-			if name, ok := token.(string); ok && depth == 1 {
-				list = strings.ToLower(name) // as encoding/json takes it
-			}
+	for token, err := tokens.ReadToken(); err == nil; token, err = tokens.ReadToken() {
+		switch kind, depth := token.Kind(), tokens.StackDepth(); {
+		case depth == 3 && (kind == '{' || kind == '['):
+			pos = advance(pos, text, int(tokens.InputOffset())-1)
+			places.lists[list] = append(places.lists[list], hcl.Range{Filename: src.Name, Start: pos, End: pos})
+		case depth == 1 && kind == '"':
+			list = strings.ToLower(token.String()) // as encoding/json takes it
 		}
 	}
+	return places
 }
 
 // advance moves a position forward to an offset.
