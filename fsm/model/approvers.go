@@ -36,9 +36,6 @@ func (t *Task) NamesApprover(p Person) bool {
 	})
 }
 
-// limitsApprovers reports whether some operators may not decide about the task.
-func (t Task) limitsApprovers() bool { return len(t.Approvers) > 0 || t.ExcludeStarter }
-
 // Requesters returns the people and tokens that have asked for the run's work, beginning with the one that has started it.
 func (r *Run) Requesters() []string {
 	startedByPerson := r.Trigger == TriggerManual || r.Trigger == TriggerDelayed || r.Trigger == TriggerCall || r.For != 0 || r.RetryOf != ""

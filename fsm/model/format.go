@@ -51,11 +51,9 @@ type specFeature struct {
 var specFeatures = withTaskAttributes([]specFeature{
 	{FeatureSignedCalls, "secret in a trigger", func(s *JobSpec) bool { return s.CallSecret() != "" }},
 	{FeatureSharedJobs, "shared_with, or a job of another namespace", (*JobSpec).crossesNamespaces},
-	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature)
-	}},
+	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature) }},
 	{FeatureSensitiveParams, "sensitive in a param", (*JobSpec).HasSensitiveParams},
-	{FeatureApprovers, "approvers or exclude_starter", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.limitsApprovers) }},
+	{FeatureApprovers, "approvers or exclude_starter", setsAttribute("approvers", "exclude_starter")},
 	{FeatureSuccessOrSkipped, `run_if = "success_or_skipped"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.passesSkipped) }},
 	{FeatureTaskLastSuccess, TaskLastSuccessReference, (*JobSpec).ReadsTaskLastSuccess},
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},
@@ -64,28 +62,20 @@ var specFeatures = withTaskAttributes([]specFeature{
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureLastSuccess, LastSuccessReference, (*JobSpec).ReadsLastSuccess},
 	{FeatureRepeat, `trigger "repeat"`, func(s *JobSpec) bool { return s.RepeatDelay() != 0 }},
-	{FeatureMaxFailures, "max_failures", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Shards.LimitsFailures() })
-	}},
-	{FeatureShardedCalls, "shards in a task of the job driver", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.CallsPerShard() })
-	}},
+	{FeatureMaxFailures, "max_failures", func(s *JobSpec) bool { return s.anyTask(func(t *Task) bool { return t.Shards.LimitsFailures() }) }},
+	{FeatureShardedCalls, "shards in a task of the job driver", func(s *JobSpec) bool { return s.anyTask((*Task).CallsPerShard) }},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return s.namesEvent(EventProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},
 	{FeatureFreeText, "free_text", func(s *JobSpec) bool { return slices.ContainsFunc(s.Params, func(p Param) bool { return p.FreeText }) }},
-	{FeatureExpectedBody, "expected_body", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.HTTP != nil && t.HTTP.ExpectedBody != "" })
-	}},
+	{FeatureExpectedBody, "expected_body", setsAttribute("expected_body")},
 	{FeatureSensitiveTasks, "sensitive", (*JobSpec).HasSensitive},
 	{FeatureResponseItems, "items_from with a task of the http driver", (*JobSpec).listsResponse},
 	{FeatureURLEncoding, "query or urlencode", (*JobSpec).usesURLEncoding},
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},
 	{FeatureHandlers, "the xxl-job driver", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesHandler) }},
-	{FeatureOutputCopies, "copy_output", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.NoOutputCopy })
-	}},
-	{FeatureIdleTimeout, "idle_timeout", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesIdleTimeout) }},
+	{FeatureOutputCopies, "copy_output", setsAttribute("copy_output")},
+	{FeatureIdleTimeout, "idle_timeout", setsAttribute("idle_timeout", "on_idle")},
 	{FeaturePinnedTimes, "times that are pinned after a change of its calendar", (*JobSpec).HasPins},
 	{FeatureWaitForNode, `on_node_loss = "wait"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
 	{FeaturePlacementStrategies, "strategy", (*JobSpec).hasStrategy},
@@ -94,9 +84,7 @@ var specFeatures = withTaskAttributes([]specFeature{
 	{FeatureContainers, "a container", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
 	{FeatureShardOptions, `a newer shard option (such as absent_nodes, named items or on_node_loss = "skip")`, func(s *JobSpec) bool { return s.anyTask((*Task).usesNewerShards) }},
 	{FeatureTriggers, "a trigger block", func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
-	{FeatureRunIfStopped, "run_if_stopped", func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.RunIfStopped })
-	}},
+	{FeatureRunIfStopped, "run_if_stopped", setsAttribute("run_if_stopped")},
 	{FeaturePausedInSpec, "paused", func(s *JobSpec) bool { return s.Paused }},
 	{FeatureHomeDirectory, "a working directory that starts with ~", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.DirInHome) }},
 	{FeatureExtendedSchedules, "a newer schedule option (such as a calendar, day_match or extended cron syntax)", func(s *JobSpec) bool { return slices.ContainsFunc(s.Schedules, Schedule.isExtended) }},
@@ -105,7 +93,7 @@ var specFeatures = withTaskAttributes([]specFeature{
 	{FeatureOutcomeRetention, "outcomes in the history block", func(s *JobSpec) bool { return s.History.Outcomes != 0 }},
 	{FeatureRunOverlap, "overlap outside a schedule block", func(s *JobSpec) bool { return s.RunOverlap != "" }},
 	{FeatureUnicodeNames, "a name with non-ASCII characters", (*JobSpec).hasWideNames},
-	{FeatureConfinedTasks, "no_new_privs or private_tmp", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isConfined) }},
+	{FeatureConfinedTasks, "no_new_privs or private_tmp", setsAttribute("no_new_privs", "private_tmp")},
 	{FeatureSecrets, "a secret", func(s *JobSpec) bool { return len(s.Secrets()) > 0 }},
 	{FeatureNotifications, "a notify block", func(s *JobSpec) bool { return len(s.Notify) > 0 }},
 	{FeatureExpectedDuration, "expected_duration", func(s *JobSpec) bool { return s.ExpectedDuration > 0 }},
@@ -115,7 +103,7 @@ var specFeatures = withTaskAttributes([]specFeature{
 
 func withTaskAttributes(listed []specFeature) (all []specFeature) {
 	for _, a := range rowCheckedAttributes {
-		all = append(all, a.specFeature())
+		all = append(all, specFeature{a.Feature, a.Name, setsAttribute(a.Name)})
 	}
 	return append(all, listed...)
 }

@@ -19,8 +19,6 @@ const MinIdleTimeout = Duration(time.Second)
 // AlertsWhenIdle reports whether a silent attempt of the task causes an alert instead of being stopped.
 func (t Task) AlertsWhenIdle() bool { return t.IdleTimeout > 0 && t.OnIdle == OnIdleAlert }
 
-func (t Task) usesIdleTimeout() bool { return t.IdleTimeout != 0 || t.OnIdle != "" }
-
 // CanBeSlow reports whether a run of the job can cause the event slow.
 func (s *JobSpec) CanBeSlow() bool {
 	return s.ExpectedDuration != 0 || slices.ContainsFunc(s.Tasks, Task.AlertsWhenIdle)

@@ -372,9 +372,6 @@ const (
 	DefaultMaxBackoff  = Duration(600e9)
 )
 
-// isConfined reports whether the task's process is to have less than others.
-func (t Task) isConfined() bool { return t.NoNewPrivs || t.PrivateTmp }
-
 // DirInHome reports whether Dir is "~", which is the home directory of the task's user, or a path below it.
 func (t Task) DirInHome() bool { return t.Dir == "~" || strings.HasPrefix(t.Dir, "~/") }
 

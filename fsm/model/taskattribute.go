@@ -163,9 +163,12 @@ func (a *TaskAttribute) Problem(t *Task) string {
 	return fmt.Sprintf(`%q needs driver = "%s"`, a.Name, strings.Join(names, `" or "`))
 }
 
-// specFeature returns the entry of specFeatures that refuses the attribute below its format.
-func (a *TaskAttribute) specFeature() specFeature {
-	return specFeature{a.Feature, a.Name, func(s *JobSpec) bool { return s.anyTask(a.IsSet) }}
+// setsAttribute returns a function that reports whether a task of a job sets one of the named attributes.
+func setsAttribute(names ...string) func(*JobSpec) bool {
+	named := attributesWhere(func(a *TaskAttribute) bool { return slices.Contains(names, a.Name) })
+	return func(s *JobSpec) bool {
+		return slices.ContainsFunc(named, func(a *TaskAttribute) bool { return s.anyTask(a.IsSet) })
+	}
 }
 
 // taskAttribute checks that a number or a duration is within its range, and that a word is one of its choices.

@@ -70,7 +70,7 @@ func TestChecksFollowFromARow(t *testing.T) {
 		if v.taskAttribute("task", a, &task); len(v.errs) != 1 || v.errs[0].Path != "task "+name {
 			t.Errorf("%s: got the errors %v, want one", name, v.errs)
 		}
-		if part := a.specFeature(); !part.usedBy(&JobSpec{Tasks: []Task{{}, task}}) || part.usedBy(&JobSpec{Tasks: []Task{{}}}) {
+		if usedBy := setsAttribute(name); !usedBy(&JobSpec{Tasks: []Task{{}, task}}) || usedBy(&JobSpec{Tasks: []Task{{}}}) {
 			t.Errorf("the use of %s is not detected", name)
 		}
 	}
