@@ -49,17 +49,6 @@ var (
 // ProblemOf returns the message of an error that wraps ErrInvalid without that prefix, for use in another message.
 func ProblemOf(err error) string { return strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": ") }
 
-// TokenError means that the role, the rights or the limits of a token are invalid. It wraps ErrInvalid.
-type TokenError struct{ Name, Problem string }
-
-// Error returns a message that names the token.
-func (e *TokenError) Error() string {
-	return fmt.Sprintf("%s: token %s: %s", ErrInvalid, e.Name, e.Problem)
-}
-
-// Unwrap returns ErrInvalid.
-func (e *TokenError) Unwrap() error { return ErrInvalid }
-
 // MissingParamError means that a run was requested without a value for a required parameter.
 type MissingParamError struct {
 	Job   JobKey

@@ -95,7 +95,7 @@ func (t *Token) Validate() error { return t.ValidateLogged(CheckName) }
 // ValidateLogged is like Validate, but checks a token in a log entry, using the log's rule for names.
 func (t *Token) ValidateLogged(checkName func(string) error) error {
 	invalid := func(format string, args ...any) error {
-		return &TokenError{Clip(t.Name, MaxNameLength), fmt.Sprintf(format, args...)}
+		return fmt.Errorf("%w: %w", ErrInvalid, &FieldError{Path: "token " + Clip(t.Name, MaxNameLength), Message: fmt.Sprintf(format, args...)})
 	}
 	if err := cmp.Or(CheckID(t.ID), checkName(t.Name)); err != nil {
 		return fmt.Errorf("token: %w", err)

@@ -29,8 +29,8 @@ func (g *Group) validate() error {
 		ID: name, Name: name, Digest: model.TokenDigest(""), Role: g.Role, Namespaces: g.Namespaces, Users: g.Users, Isolated: g.Isolated, Jobs: g.Jobs,
 	}
 	err := token.Validate()
-	if bad, ok := errors.AsType[*model.TokenError](err); ok {
-		return fmt.Errorf("group %q: %s", g.Name, bad.Problem)
+	if bad, ok := errors.AsType[*model.FieldError](err); ok {
+		return fmt.Errorf("group %q: %s", g.Name, bad.Message)
 	}
 	return err
 }
