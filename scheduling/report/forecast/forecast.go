@@ -28,8 +28,6 @@ type forecaster struct {
 	// zones is spent on the cursors of jobs with time zones.
 	zones cronspec.Budget
 	spent func(*catalog.Job) fsm.SpentTimes
-	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
-	alone bool
 	// listed has the jobs that the caller may see. The view has all jobs, because they all take room.
 	listed *catalog.Catalog
 	scope  model.Scope
@@ -47,7 +45,6 @@ func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 		view: v.Whole(), listed: v.Catalog(), scope: v.Scope(), query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
 		series: map[seriesKey]*series{}, longest: map[*model.JobVersion]model.Duration{}, zones: maxZoneChecks, spent: v.SpentTimesAt(q.Now),
 	}
-	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {
 		return nil, err
 	}

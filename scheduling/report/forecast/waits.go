@@ -75,7 +75,7 @@ func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []c
 
 // rivals chooses the jobs whose times to come are played.
 func (f *forecaster) rivals() model.Selector {
-	if !f.alone {
+	if !f.query.Jobs.Bounded() || f.listed.Len() <= maxRivals {
 		return model.Selector{}
 	}
 	f.note("waits for pools and capacity are foreseen only from these jobs and from what runs now: leave out first and last")
