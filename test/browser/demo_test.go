@@ -64,6 +64,8 @@ func (d *demo) awaitRun(job string, state model.RunState) (id string) {
 
 // TestDemo checks that the jobs of "rota dev --demo" behave as their descriptions say, and opens the views that the
 // manual shows. If ROTA_SCREENSHOTS names a directory, it lets the demo run longer and writes the pictures there.
+//
+//rota:suite long
 func TestDemo(t *testing.T) {
 	t.Parallel()
 	d, dir := startDemo(t), os.Getenv("ROTA_SCREENSHOTS")

@@ -109,6 +109,7 @@ func expectEval[T any](t *testing.T, tab *Tab, script string, want T) {
 	}
 }
 
+//rota:suite long
 func TestHarnessNoticesProblems(t *testing.T) {
 	site, other := serveSample(t), serveSample(t)
 	b := Start(t, Options{})
@@ -141,6 +142,7 @@ func TestHarnessNoticesProblems(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestHarnessNoticesProblemsOfWorkers(t *testing.T) {
 	site := serveSample(t)
 	got := failureOf(t, func(t testing.TB) {
@@ -169,6 +171,7 @@ func TestHarnessNoticesProblemsOfWorkers(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestHarnessExplainsATimeout(t *testing.T) {
 	site := serveSample(t)
 	b := Start(t, Options{})
@@ -190,6 +193,7 @@ func TestHarnessExplainsATimeout(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestHarnessLogsIn(t *testing.T) {
 	server := httptest.NewTLSServer(sampleSite("secret"))
 	t.Cleanup(server.Close)
@@ -214,6 +218,7 @@ func TestHarnessLogsIn(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestHarnessResolvesOnlyItsHosts(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	site := serveSample(t)
@@ -231,6 +236,7 @@ func TestHarnessResolvesOnlyItsHosts(t *testing.T) {
 	expectEval(t, tab, `fetch("`+unmapped+`", { mode: "no-cors" }).then(() => "reached", () => "failed")`, "failed")
 }
 
+//rota:suite long
 func TestHarnessDrivesAPage(t *testing.T) {
 	site := serveSample(t)
 	b := Start(t, Options{})

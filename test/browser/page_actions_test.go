@@ -24,6 +24,8 @@ func confirm(tab *Tab, button string) {
 }
 
 // TestActions makes each change that the page offers, and asks the commands whether it was made.
+//
+//rota:suite long
 func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){

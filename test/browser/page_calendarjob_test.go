@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestPageOfAJobWithACalendarMakesNoBadRequest(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.await(`"format": \d\d`, "settings", "-o", "json")

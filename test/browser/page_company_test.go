@@ -96,6 +96,8 @@ func startCompany(t *testing.T) *company {
 }
 
 // TestCompany uses the web UI with hundreds of jobs. The later subtests change the cluster.
+//
+//rota:suite long
 func TestCompany(t *testing.T) {
 	c := startCompany(t)
 	for _, test := range []struct {

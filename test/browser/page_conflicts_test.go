@@ -11,6 +11,8 @@ import (
 const reapply = "Apply my changes to the new version"
 
 // TestConcurrentEdits uses a follower, so that the leader can be replaced during a Save.
+//
+//rota:suite long
 func TestConcurrentEdits(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, cluster.Options{})

@@ -34,6 +34,7 @@ const interceptAssist = `{
 	}
 }`
 
+//rota:suite long
 func TestEditorAssistance(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	for name, test := range map[string]func(*testing.T, *Tab){

@@ -120,6 +120,8 @@ func noteAttributes(v reflect.Value, used map[string]bool) {
 
 // TestEditChangesOnlyWhatWasChanged edits objects that use every attribute. Each control is changed and changed back, in a
 // random order, and random controls are changed for good.
+//
+//rota:suite long
 func TestEditChangesOnlyWhatWasChanged(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, cluster.Options{Nodes: 1})

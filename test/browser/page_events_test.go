@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestANewTabShowsEarlierCrashesAndErrors(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	n := s.Leader()

@@ -103,6 +103,8 @@ func freeAddress(t *testing.T) string {
 
 // TestExecutors follows an app from its declaration to a long list of executors. It cannot use the scene of TestViews,
 // because an open cluster cannot store the app's token.
+//
+//rota:suite long
 func TestExecutors(t *testing.T) {
 	listen := freeAddress(t)
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t), Args: []string{"--xxl-job-listen", listen}})

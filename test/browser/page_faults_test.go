@@ -38,6 +38,8 @@ func bannerTime(tab *Tab, event string) time.Time {
 }
 
 // TestLostNodes keeps one page open while the leader, the majority, and the page's own node are lost.
+//
+//rota:suite long
 func TestLostNodes(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	s.apply(everySecond)
@@ -99,6 +101,8 @@ func TestLostNodes(t *testing.T) {
 }
 
 // TestMissedTimes: a row that stands for many missed times opens, and they are made up for.
+//
+//rota:suite long
 func TestMissedTimes(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.apply(strings.Replace(everySecond, `every   = "1s"`, `every = "1h"`+"\n"+`misfire = "skip"`, 1))
@@ -119,6 +123,8 @@ func TestMissedTimes(t *testing.T) {
 }
 
 // TestEightTabs: a browser has six connections to a host, so the tabs share one stream.
+//
+//rota:suite long
 func TestEightTabs(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	var tabs []*Tab
@@ -134,6 +140,8 @@ func TestEightTabs(t *testing.T) {
 }
 
 // TestPlainHTTP: at a name and without TLS a page is no secure context, and browsers withhold some functions.
+//
+//rota:suite long
 func TestPlainHTTP(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Args: []string{"--origin", "rota.test"}})
 	n := c.Nodes[0]
@@ -149,6 +157,8 @@ func TestPlainHTTP(t *testing.T) {
 }
 
 // TestFirstCommand opens the address that the README's first command prints.
+//
+//rota:suite long
 func TestFirstCommand(t *testing.T) {
 	tab := Start(t, Options{}).NewTab(t)
 	dev := cluster.StartProgram(t, nil, "dev", "--demo")

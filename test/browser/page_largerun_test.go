@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestLargeRuns(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.await(`"format": \d\d`, "settings", "-o", "json")

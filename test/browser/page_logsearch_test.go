@@ -13,6 +13,8 @@ import (
 )
 
 // TestLogSearch finds a line far from the part of the log that the browser has read, and shows it in place.
+//
+//rota:suite long
 func TestLogSearch(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.apply(`job "loud" {
@@ -50,6 +52,8 @@ func lineInSight(text string) string {
 }
 
 // TestLogWrap wraps colored lines with wide characters, and one line of 300 KB, while the log grows.
+//
+//rota:suite long
 func TestLogWrap(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	gate := filepath.Join(t.TempDir(), "gate")
@@ -98,6 +102,8 @@ const searchedFile = `job "sync" {
 }`
 
 // TestJobLogSearch searches all runs of a job, opens a match, and repeats the search after the output's node has stopped.
+//
+//rota:suite long
 func TestJobLogSearch(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 3})
 	holder := s.Nodes[slices.IndexFunc(s.Nodes, func(n *cluster.Node) bool { return n != s.node })]

@@ -58,6 +58,7 @@ func (s *site) startIdleWorkers(region string, count int, tokenFlags ...string) 
 	return stop
 }
 
+//rota:suite long
 func TestManyWorkersPage(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
 	s.startIdleWorkers("north", 105, "--label", "gpu=yes", "--label", "os=debian")

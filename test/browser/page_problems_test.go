@@ -6,6 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestOverviewListsProblems(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	s.apply(`job "pay" {

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
+//rota:suite long
 func TestReadingLogs(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	s.await(`"format": \d\d`, "settings", "-o", "json")

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
+//rota:suite long
 func TestReferencesInTheForm(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, cluster.Options{Nodes: 1})

@@ -70,6 +70,8 @@ func fill(selector, value string) string {
 }
 
 // TestScale: 100,000 jobs with a million outcomes, seen at a follower.
+//
+//rota:suite long
 func TestScale(t *testing.T) {
 	jobs := size(100_000, 2000)
 	s := startSite(t, cluster.Options{Nodes: size(3, 1)})
@@ -261,6 +263,7 @@ func testHeap(t *testing.T, s *site, tab *Tab, _ int) {
 	atMost(t, "the heap in MB", float64(most)/1e6, 150)
 }
 
+//rota:suite long
 func TestLargeGraph(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: "large"}
@@ -286,6 +289,8 @@ func TestLargeGraph(t *testing.T) {
 }
 
 // TestLargeLog: numbered lines of 100 bytes, and then more for as long as the test lasts.
+//
+//rota:suite long
 func TestLargeLog(t *testing.T) {
 	lines := size(1_000_000, 50_000)
 	s := startSite(t, cluster.Options{Nodes: size(3, 1)})

@@ -66,6 +66,8 @@ job "smoke-test" {
 const submitButton = "dialog button[type=submit]:not([aria-disabled=true])"
 
 // TestSelfService uses a secured cluster with three workers that have the label role=web.
+//
+//rota:suite long
 func TestSelfService(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
 	join := s.JoinToken("farm", "--namespace", "*", "--label", "role=web")
@@ -241,6 +243,8 @@ func (s *site) runCommand(tab *Tab) {
 }
 
 // TestOwnJobOfAnotherNamespace signs in a person who is isolated to one namespace, and may start one job of another.
+//
+//rota:suite long
 func TestOwnJobOfAnotherNamespace(t *testing.T) {
 	p := startProxiedSite(t)
 	p.apply(`job "restart" {

@@ -13,6 +13,8 @@ import (
 )
 
 // TestSettings uses the pages of secrets, tokens, receivers and silences in one secured cluster, as each role.
+//
+//rota:suite long
 func TestSettings(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
 	s.browser = Start(t, Options{Authorities: [][]byte{s.awaitSessions()}})

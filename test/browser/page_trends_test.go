@@ -25,6 +25,7 @@ func slowingJob() string {
 	return text.String() + "}"
 }
 
+//rota:suite long
 func TestPageFindsTheTaskThatBecameSlower(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.apply(slowingJob())
@@ -55,6 +56,7 @@ func TestPageFindsTheTaskThatBecameSlower(t *testing.T) {
 	tab.WaitText("main", "No task of 0 jobs")
 }
 
+//rota:suite long
 func TestPageHistoryOfABackfilledAndRetriedRun(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.await(`"format": \d\d`, "settings", "-o", "json")

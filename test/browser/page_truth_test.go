@@ -13,6 +13,8 @@ import (
 )
 
 // TestTrueStatements checks what pages say in situations in which the obvious sentence would be wrong.
+//
+//rota:suite long
 func TestTrueStatements(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.await(`"format": \d\d`, "settings", "-o", "json")

@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestWorkersPage(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
 	s.StartWorker("north-1", s.JoinToken("north", "--namespace", "default", "--region", "north", "--label", "gpu=yes"))

@@ -185,6 +185,7 @@ func (p *proxiedSite) expect(env []string, want string, args ...string) {
 	}
 }
 
+//rota:suite long
 func TestSignInBehindProxy(t *testing.T) {
 	p := startProxiedSite(t)
 	p.rota("apply", "--namespace", "web", p.file(everySecond))

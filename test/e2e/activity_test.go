@@ -46,6 +46,8 @@ job "hung" {
 
 // TestIdleTasksAndProgress asks all three servers, of which two are followers and at least one has no session with the
 // worker.
+//
+//rota:suite long
 func TestIdleTasksAndProgress(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

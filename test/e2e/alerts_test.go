@@ -33,6 +33,8 @@ receiver "command" "count" {
 
 // TestAlertsOfABurst follows the manual on a secured cluster: a receiver with a wrong key is tested and corrected.
 // Then 500 programs fail, and the leader is killed while their notifications wait.
+//
+//rota:suite long
 func TestAlertsOfABurst(t *testing.T) {
 	const jobs, key = 500, "SECright0123456789"
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

@@ -29,6 +29,8 @@ const badFiles = "../../scheduling/language/jobspec/testdata/bad/*.hcl"
 // TestApplyBadFiles applies each bad file together with a good one. The command
 // line and the API both refuse them, and say where the mistake is; nothing is
 // applied.
+//
+//rota:suite long
 func TestApplyBadFiles(t *testing.T) {
 	files, err := filepath.Glob(badFiles)
 	if err != nil || len(files) < 10 {

@@ -145,6 +145,7 @@ job "record" {
   task "main" { command = "true" }
 }`
 
+//rota:suite long
 func TestEraseIncludesTheRunsThatReceivedTheParams(t *testing.T) {
 	t.Parallel()
 	const password = "pw-4711-c09d7e"
@@ -186,6 +187,7 @@ func TestEraseIncludesTheRunsThatReceivedTheParams(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestTheArchiveOutlivesItsCluster(t *testing.T) {
 	t.Parallel()
 	keyFile := cluster.NewKeyFile(t)

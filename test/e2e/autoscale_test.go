@@ -90,6 +90,8 @@ func (m *machines) act(action, node string) {
 // TestAutoscale: under load the cluster has real agents started, one after the
 // other, up to its maximum; when the load is gone it has them stopped again, down
 // to its minimum. All work is done once.
+//
+//rota:suite long
 func TestAutoscale(t *testing.T) {
 	t.Parallel()
 	most, each := 6, 60 // runs for each node: they last until the cluster has grown

@@ -36,6 +36,8 @@ job "long" {
 
 // TestBackupRestore saves a cluster from a follower while it works, loses all of it, founds
 // a new one and restores it there.
+//
+//rota:suite long
 func TestBackupRestore(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -194,11 +194,13 @@ func checkMemory(t *testing.T, requests ...largeRequest) {
 	}
 }
 
+//rota:suite long
 func TestOversizedRequestsAreRefusedCheaply(t *testing.T) {
 	t.Parallel()
 	checkMemory(t, oversizedRequests...)
 }
 
+//rota:suite long
 func TestMemoryOfRequestsAtTheLimits(t *testing.T) {
 	if !long() {
 		t.Skip("it takes minutes; make e2e runs it")

@@ -18,6 +18,8 @@ import (
 
 // TestBulkWork checks that a secured cluster completes work that arrives in bulk. test/bench measures the speed of the
 // same kinds of work.
+//
+//rota:suite long
 func TestBulkWork(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

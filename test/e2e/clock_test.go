@@ -27,6 +27,8 @@ func someTimes(hours ...time.Duration) string {
 
 // TestClockCommand sets cluster time a day ahead, through a node that does not lead, and back to
 // that of the machines, which is what it follows from then on.
+//
+//rota:suite long
 func TestClockCommand(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -79,6 +81,8 @@ func TestClockCommand(t *testing.T) {
 }
 
 // A new leader has not heard from the other nodes yet. That does not mean that their clocks disagree.
+//
+//rota:suite long
 func TestClockCanBeSetRightAfterAnElection(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -90,6 +94,7 @@ func TestClockCanBeSetRightAfterAnElection(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestSpentTimesCanBeReleased(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
@@ -128,6 +133,7 @@ func TestSpentTimesCanBeReleased(t *testing.T) {
 	awaitOutput(t, c, "No scheduled times are spent", "clock", "release")
 }
 
+//rota:suite long
 func TestReleasedRunsDoNotCountForOtherJobs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

@@ -24,6 +24,7 @@ func awaitEvents(t *testing.T, c *cluster.Cluster, n *cluster.Node, kind string,
 	})
 }
 
+//rota:suite long
 func TestHistoryDistinguishesCrashesFromRestarts(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

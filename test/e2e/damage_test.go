@@ -33,6 +33,8 @@ const damageSample = 24
 //
 // The seed chooses the sample, and in each case the server, how it ends, and where files are cut. ROTA_DAMAGE_SEED
 // replaces it. To repeat one case, set ROTA_LONG=1 and pass its name to -run.
+//
+//rota:suite long
 func TestDamagedDataDirectory(t *testing.T) {
 	t.Parallel()
 	seed := uint64(1)
@@ -220,6 +222,8 @@ func eachFile(path string, do func(file string, size int64) error) error {
 }
 
 // TestTheOnlyServerSavesItsState deletes the only copy of a cluster's log under its running agent.
+//
+//rota:suite long
 func TestTheOnlyServerSavesItsState(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

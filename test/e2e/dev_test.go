@@ -51,6 +51,8 @@ func TestDev(t *testing.T) {
 var servesLine = regexp.MustCompile(`serves (http://\S+)`)
 
 // TestSecretsInDev stores a secret through each node without a credential, and runs a job with it.
+//
+//rota:suite long
 func TestSecretsInDev(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

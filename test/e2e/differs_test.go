@@ -15,6 +15,8 @@ import (
 // TestOddNodeStaysDown: a node is told that its state is not that of the others. It ends, and so
 // does each later start, until its state is moved away; then it joins as a new node. How the odd
 // one is found is tested in test/sim.
+//
+//rota:suite long
 func TestOddNodeStaysDown(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

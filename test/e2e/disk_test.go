@@ -22,6 +22,8 @@ const diskBackWithin = 10 * time.Second
 // TestOutputSparesTheDisk: a job that prints more than the disk holds neither ends nor stops
 // the node, and every place says why its output is missing. Once it is over there is room
 // for others'.
+//
+//rota:suite long
 func TestOutputSparesTheDisk(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Dirs: []string{cluster.SmallDisk(t, "size=16m")}})
@@ -66,6 +68,8 @@ func TestOutputSparesTheDisk(t *testing.T) {
 // TestFullDiskHeals: another program fills the disk, in bytes or in inodes. The agent waits
 // for room and does not start again and again, the job that runs goes on, and the node is
 // back soon after there is room.
+//
+//rota:suite long
 func TestFullDiskHeals(t *testing.T) {
 	t.Parallel()
 	for name, full := range map[string]struct {

@@ -9,6 +9,8 @@ import (
 )
 
 // TestDoctorOnAMachineWithService: what doctor reads of systemd is what a real one says.
+//
+//rota:suite long
 func TestDoctorOnAMachineWithService(t *testing.T) {
 	t.Parallel()
 	machine.Need(t)

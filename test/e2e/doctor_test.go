@@ -44,6 +44,8 @@ func has(found []finding, check, result, text string) bool {
 
 // TestDoctor: a healthy cluster has no failure, from inside and for a machine that joins. A wrong key and a
 // name that is taken are found before they do harm.
+//
+//rota:suite long
 func TestDoctor(t *testing.T) {
 	t.Parallel()
 	key := cluster.NewKeyFile(t)
@@ -84,6 +86,8 @@ func TestDoctor(t *testing.T) {
 }
 
 // TestDoctorAndASilentMachine: what is dropped on the way is told apart from an agent that does not run.
+//
+//rota:suite long
 func TestDoctorAndASilentMachine(t *testing.T) {
 	t.Parallel()
 	network := cluster.OwnNetwork(t, 2)

@@ -14,6 +14,8 @@ const movedWithin = 10 * time.Second
 
 // TestKilledNodeStaysDown: what was placed on a killed node, follower or leader,
 // moves to the others, and nothing waits for it.
+//
+//rota:suite long
 func TestKilledNodeStaysDown(t *testing.T) {
 	for name, pick := range map[string]func(c *cluster.Cluster) *cluster.Node{
 		"follower": func(c *cluster.Cluster) *cluster.Node { return c.Followers()[0] },

@@ -12,6 +12,8 @@ import (
 
 // TestDrainAddedByReload: the time to drain that the settings give holds from the
 // reload on, also where it is longer than the supervisor gave when it was started.
+//
+//rota:suite long
 func TestDrainAddedByReload(t *testing.T) {
 	t.Parallel()
 	config := writeFile(t, "")

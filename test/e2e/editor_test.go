@@ -14,6 +14,8 @@ import (
 )
 
 // Neovim, with the settings of the manual, shows an error, completes the name of a task, explains and formats.
+//
+//rota:suite long
 func TestNeovim(t *testing.T) {
 	t.Parallel()
 	if _, err := exec.LookPath("nvim"); err != nil {

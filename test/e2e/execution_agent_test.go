@@ -132,6 +132,8 @@ const (
 // TestFrozenNode: an agent, or an agent and its supervisor, stand still and go
 // on later, while jobs are due every second. No instant is lost or doubled, and
 // nothing starts after its deadline.
+//
+//rota:suite long
 func TestFrozenNode(t *testing.T) {
 	t.Parallel()
 	frozen := 8 * time.Second
@@ -172,6 +174,8 @@ func TestFrozenNode(t *testing.T) {
 
 // TestRetryElsewhere: an attempt that fails is tried again on another node, and
 // what became of each can be seen.
+//
+//rota:suite long
 func TestRetryElsewhere(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

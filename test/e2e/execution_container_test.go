@@ -16,6 +16,8 @@ import (
 
 // TestContainerJobs: a container has its task's variables and none of the node's, and outlives its agent. What a
 // reference makes of an image is no option of podman.
+//
+//rota:suite long
 func TestContainerJobs(t *testing.T) {
 	t.Parallel()
 	store, shared := podmantest.New(t, 0), t.TempDir()

@@ -41,6 +41,8 @@ func startIsolating(t *testing.T) (c *cluster.Cluster, program string) {
 // TestIsolatedJobs: what an isolated job came to is told apart as without
 // isolation; it outlives its agent, and an upgrade; a cancel ends all of it, and
 // so does the death of its supervisor.
+//
+//rota:suite long
 func TestIsolatedJobs(t *testing.T) {
 	t.Parallel()
 	c, program := startIsolating(t)

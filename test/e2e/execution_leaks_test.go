@@ -23,6 +23,8 @@ const batch = 400
 // TestAttemptsLeaveNothing sends many attempts of several kinds through one
 // node, some of which leave processes behind. No process, open file, goroutine
 // or control group stays.
+//
+//rota:suite long
 func TestAttemptsLeaveNothing(t *testing.T) {
 	attempts := 2000
 	switch {

@@ -34,6 +34,8 @@ while :; do sleep 1; done
 
 // TestCancelBrood: a job whose fifty children have detached themselves is gone,
 // with all of them, within a second after its grace.
+//
+//rota:suite long
 func TestCancelBrood(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	mark := fmt.Sprintf("brood-%d", rand.Int64())
@@ -110,6 +112,8 @@ var hogEndings = map[string]ending{
 
 // TestHogsAreContained: tasks that take what they can get end as their limits
 // say, each told apart from the others, while other jobs go on.
+//
+//rota:suite long
 func TestHogsAreContained(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	nodes, err := c.Client(0).Nodes(t.Context(), api.Page{}, api.Read{})
@@ -171,6 +175,8 @@ func checkEnding(t *testing.T, name string, shard api.Shard, limits string) {
 }
 
 // TestHTTPTask: what an answer is worth, and a call that is cancelled.
+//
+//rota:suite long
 func TestHTTPTask(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

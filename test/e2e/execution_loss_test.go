@@ -41,6 +41,8 @@ type life struct {
 }
 
 // TestKilledNode: a node loses supervisor, agent and jobs at once.
+//
+//rota:suite long
 func TestKilledNode(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -50,6 +52,8 @@ func TestKilledNode(t *testing.T) {
 // TestCutOffNode: a follower loses its network, and then the leader does. The
 // processes live on at first: the supervisor ends them before others are started
 // elsewhere.
+//
+//rota:suite long
 func TestCutOffNode(t *testing.T) {
 	t.Parallel()
 	network := cluster.OwnNetwork(t, 3)

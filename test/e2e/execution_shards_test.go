@@ -29,6 +29,8 @@ echo $ROTA_SHARD_START $ROTA_SHARD_END $ROTA_ATTEMPT $ROTA_NODE >> "$NOTES"
 
 // TestSlicesOfLostNode: a task is cut over three nodes, and one of them is lost
 // while it works. Each element is done once.
+//
+//rota:suite long
 func TestSlicesOfLostNode(t *testing.T) {
 	t.Parallel()
 	sliceCount, elements := sliceSizes()
@@ -153,6 +155,8 @@ func graphTasks(records *cluster.Records) []model.Task {
 // agent is killed twice, and again while the leader's machine is lost. Each task is done, none
 // begins before those it depends on have ended, and nothing is done twice but
 // what was under way on the lost machine.
+//
+//rota:suite long
 func TestGraphAcrossLeaders(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -47,6 +47,8 @@ func trials(t *testing.T) int {
 // TestKillAtEachPoint kills agents at each place between the decision to start an attempt
 // and the moment in which every node knows how it ended: no attempt starts twice, and no
 // fire is without its outcome.
+//
+//rota:suite long
 func TestKillAtEachPoint(t *testing.T) {
 	t.Parallel()
 	program := cluster.FailpointBinary(t)

@@ -27,6 +27,8 @@ func awaitOutput(t *testing.T, c *cluster.Cluster, want string, args ...string) 
 }
 
 // TestANodeWithAFullJournal: the supervisor of a node cannot record starts, while its agent is well.
+//
+//rota:suite long
 func TestANodeWithAFullJournal(t *testing.T) {
 	t.Parallel()
 	dir, small := t.TempDir(), cluster.SmallDisk(t, "size=256k")
@@ -72,6 +74,8 @@ job "wide" {
 }
 
 // TestAProgramThatOneNodeLacks: it is in the PATH of the second node alone.
+//
+//rota:suite long
 func TestAProgramThatOneNodeLacks(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 2})

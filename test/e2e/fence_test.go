@@ -36,6 +36,8 @@ const provenWithin = 25 * time.Second
 
 // TestProofOfDeath: a machine freezes with a job that may go on for hours. With proof that the
 // machine is off, the job starts elsewhere at once; a fence that fails is none.
+//
+//rota:suite long
 func TestProofOfDeath(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -9,6 +9,8 @@ import (
 
 // TestEverySecond: three agents with one set of ports, which name themselves in
 // --join, run 20 jobs every second. Each instant runs exactly once.
+//
+//rota:suite long
 func TestEverySecond(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, 20)

@@ -42,6 +42,8 @@ func (e *estate) wantResult(program string, n *cluster.Node, args string, code i
 
 // TestNewProgramsInAnOldCluster starts a client, a server and a worker of this version in a cluster that is below the
 // floor. Each explains the problem, and the old version can return.
+//
+//rota:suite long
 func TestNewProgramsInAnOldCluster(t *testing.T) {
 	t.Parallel()
 	current := cluster.Binary(t)
@@ -89,6 +91,8 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 
 // TestNewServersGetNoVoteInAnOldCluster lets two servers of this version join an old cluster. The cluster does not depend
 // on them, and they do not block its upgrade after they are gone.
+//
+//rota:suite long
 func TestNewServersGetNoVoteInAnOldCluster(t *testing.T) {
 	t.Parallel()
 	current, released := cluster.Binary(t), belowFloor.Program(t)
@@ -132,6 +136,8 @@ func TestNewServersGetNoVoteInAnOldCluster(t *testing.T) {
 
 // TestADeadServerBlocksTheFloor starts this version on two of three servers of an old cluster. Nothing is written until
 // the third is removed. The old worker and the old client are refused afterwards.
+//
+//rota:suite long
 func TestADeadServerBlocksTheFloor(t *testing.T) {
 	t.Parallel()
 	current := cluster.Binary(t)
@@ -183,6 +189,8 @@ func TestADeadServerBlocksTheFloor(t *testing.T) {
 
 // TestTheFirstReleaseReturnsFromBelowTheFloor removes one of two dead servers, so that the format does not rise. The
 // entry of that removal must be readable by version 0.1.0, because no backup has been written yet.
+//
+//rota:suite long
 func TestTheFirstReleaseReturnsFromBelowTheFloor(t *testing.T) {
 	t.Parallel()
 	old, current := cluster.Released(t), cluster.Binary(t)

@@ -33,6 +33,8 @@ func counted(t *testing.T, text string, n int) {
 
 // TestFollowOutlastsReloads: while a client follows a run, the agents of the node that
 // it asks and of the one that runs the job are replaced. Every line comes once.
+//
+//rota:suite long
 func TestFollowOutlastsReloads(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -69,6 +71,8 @@ func TestFollowOutlastsReloads(t *testing.T) {
 
 // TestLogsOfASlowReader: who pauses for longer than an agent waits for a client, and
 // then reads on, gets all of it.
+//
+//rota:suite long
 func TestLogsOfASlowReader(t *testing.T) {
 	t.Parallel()
 	if !long() {

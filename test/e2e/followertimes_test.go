@@ -138,6 +138,8 @@ func upgradedWith(t *testing.T, jobs string, commands ...string) followerCLI {
 }
 
 // Followers that version 0.5.0 has stored keep their noted successes and their behavior until their files are applied.
+//
+//rota:suite long
 func TestFollowersOfVersion050SurviveTheUpgrade(t *testing.T) {
 	t.Parallel()
 	f := upgradedWith(t, fmt.Sprintf(tokyoJobs, ""), "pause report", "run early --wait --time 2026-03-01")
@@ -165,6 +167,7 @@ func TestFollowersOfVersion050SurviveTheUpgrade(t *testing.T) {
 	f.run("", "logs print", 0, "time=2026-02-09T15:00:00Z")
 }
 
+//rota:suite long
 func TestWhyKnowsWhatStartsAFollower(t *testing.T) {
 	t.Parallel()
 	f := followerCLI{t, cluster.Start(t, cluster.Options{Nodes: 1})}

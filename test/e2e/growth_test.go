@@ -27,6 +27,8 @@ const (
 )
 
 // TestNoGrowth checks that 2,000 runs leave no open files or goroutines behind, on the leader or on a follower.
+//
+//rota:suite long
 func TestNoGrowth(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	specs := []model.JobSpec{

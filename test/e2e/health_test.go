@@ -36,6 +36,8 @@ func awaitHealth(t *testing.T, c *cluster.Cluster, n *cluster.Node, flags string
 }
 
 // TestHealthOfNodes loses one node after the other.
+//
+//rota:suite long
 func TestHealthOfNodes(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -74,6 +76,8 @@ func awaitContacts(t *testing.T, asked *cluster.Node) {
 }
 
 // TestHealthOfJobs stages one incident after the other, and leaves out the checks of those before.
+//
+//rota:suite long
 func TestHealthOfJobs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
@@ -109,6 +113,8 @@ func TestHealthOfJobs(t *testing.T) {
 }
 
 // TestHealthOfDisks: a file is in the way of the backups, and then the disk fills up.
+//
+//rota:suite long
 func TestHealthOfDisks(t *testing.T) {
 	t.Parallel()
 	disk, config := cluster.SmallDisk(t, "size=32m"), filepath.Join(t.TempDir(), "agent.hcl")

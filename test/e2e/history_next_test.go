@@ -73,6 +73,8 @@ func (d desk) refuses(command, text string) {
 }
 
 // TestHistoryAndNext stages incidents that history, diff, rollback and next answer.
+//
+//rota:suite long
 func TestHistoryAndNext(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

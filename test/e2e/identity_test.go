@@ -46,6 +46,8 @@ func hasJob(t *testing.T, n *cluster.Node, name string) {
 
 // TestWipedVoterIsNobody: a write is on A and B alone. A dies, B loses its disk and comes back at
 // its address, and C, which lacks the write, must not be elected by what B has forgotten.
+//
+//rota:suite long
 func TestWipedVoterIsNobody(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -75,6 +77,8 @@ func TestWipedVoterIsNobody(t *testing.T) {
 
 // TestClustersKeepApart: a machine on which somebody tried rota is started with --join of
 // production. Its term is higher, its log is its own.
+//
+//rota:suite long
 func TestClustersKeepApart(t *testing.T) {
 	t.Parallel()
 	production := cluster.Start(t, cluster.Options{Nodes: 1})
@@ -118,6 +122,8 @@ func TestClustersKeepApart(t *testing.T) {
 
 // TestAllAddressesChange: the machines of a cluster get new addresses, all at once, and then two of
 // them each other's.
+//
+//rota:suite long
 func TestAllAddressesChange(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -145,6 +151,8 @@ func TestAllAddressesChange(t *testing.T) {
 
 // TestCopiedDataDir: the copy of a node that runs is kept out, and one that is older than what the
 // node has had since ends with what to do.
+//
+//rota:suite long
 func TestCopiedDataDir(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 4, Found: 3})

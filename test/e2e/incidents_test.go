@@ -50,6 +50,8 @@ func (n *night) answers(incident, command, cause string) {
 func soon(in time.Duration) model.Time { return model.At(time.Now().Add(in).Truncate(time.Second)) }
 
 // TestIncidentsOfJobs: P10. The cluster is well, and its jobs are not.
+//
+//rota:suite long
 func TestIncidentsOfJobs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -152,6 +154,8 @@ func pinned(spec model.JobSpec, node string) model.JobSpec {
 }
 
 // TestIncidentsOfNodes loses a node, the quorum, and then all. What was missed meanwhile is healed, once.
+//
+//rota:suite long
 func TestIncidentsOfNodes(t *testing.T) {
 	t.Parallel()
 	c, records := cluster.Start(t, cluster.Options{}), cluster.NewRecords(t)
@@ -209,6 +213,8 @@ func healsOnce(n *night, records *cluster.Records, r model.Range) {
 }
 
 // TestIncidentOfADisk fills the disk of the one node that may take a job, until its agent ends.
+//
+//rota:suite long
 func TestIncidentOfADisk(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Dirs: []string{cluster.SmallDisk(t, "size=16m,nr_inodes=400")}})
@@ -231,6 +237,8 @@ func TestIncidentOfADisk(t *testing.T) {
 }
 
 // TestIncidentsOfTime sets cluster time to the morning after Berlin's clocks have sprung forward.
+//
+//rota:suite long
 func TestIncidentsOfTime(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

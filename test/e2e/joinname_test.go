@@ -14,6 +14,8 @@ import (
 
 // TestNodesFindEachOtherByName: agents whose --join is one name, which DNS learns only after they have
 // started, make one cluster; commands find it by the name of its service, past a node that is down.
+//
+//rota:suite long
 func TestNodesFindEachOtherByName(t *testing.T) {
 	t.Parallel()
 	network := cluster.OwnNetwork(t, 3)

@@ -31,6 +31,7 @@ func giveKeys(t *testing.T, n *cluster.Node, lines string) string {
 	return file
 }
 
+//rota:suite long
 func TestReloadIsRefusedIfAServerHasMissedAStep(t *testing.T) {
 	t.Parallel()
 	file := cluster.NewKeyFile(t)
@@ -58,6 +59,7 @@ func TestReloadIsRefusedIfAServerHasMissedAStep(t *testing.T) {
 	refused(next, "still uses key "+keyID(t, old))
 }
 
+//rota:suite long
 func TestRestartsDuringARotationLoseNothing(t *testing.T) {
 	t.Parallel()
 	file := cluster.NewKeyFile(t)

@@ -14,6 +14,8 @@ import (
 
 // TestLargeHistory restores a year of outcomes and kills the server. After the restart, no outcome is missing, and the
 // queries and searches that test/bench measures succeed.
+//
+//rota:suite long
 func TestLargeHistory(t *testing.T) {
 	t.Parallel()
 	size, now := fsmtest.Size{Jobs: 110, Days: 365, Runs: 7}, model.At(time.Now())

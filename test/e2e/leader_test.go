@@ -60,6 +60,8 @@ func killLeader(t *testing.T, within time.Duration) {
 }
 
 // TestStopLeader: a leader that is told to stop hands over; nothing is lost.
+//
+//rota:suite long
 func TestStopLeader(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, loadedJobs)
@@ -83,6 +85,8 @@ func TestStopLeader(t *testing.T) {
 
 // TestWriteToAFrozenLeader: a frozen process keeps its connections open. A write that another node has forwarded
 // to it is answered all the same, and not only when it thaws.
+//
+//rota:suite long
 func TestWriteToAFrozenLeader(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -39,6 +39,8 @@ var procedures = []procedure{
 // procedures have no waits that the manual does not have. After each one, the whole cluster must work.
 //
 // ROTA_LIFE_SEED repeats one sequence. ROTA_LIFE_STEPS replaces the random order by a list such as "add,rotate".
+//
+//rota:suite long
 func TestLifeOfACluster(t *testing.T) {
 	t.Parallel()
 	seeds := []uint64{162} // it replaces the key of a single server, and restarts the cluster after a server has moved

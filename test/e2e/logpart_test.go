@@ -14,6 +14,8 @@ import (
 )
 
 // TestLogParts asks the node that holds the output, and those that forward.
+//
+//rota:suite long
 func TestLogParts(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

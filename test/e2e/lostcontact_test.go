@@ -17,6 +17,8 @@ import (
 const gatedScript = `echo $ROTA_JOB $$ >> "$NOTES"; until [ -e "$GATE" ]; do sleep 0.2; done; echo finished`
 
 // TestLateResult cuts a node off until its attempts are marked as lost. They succeed meanwhile, and do not run again.
+//
+//rota:suite long
 func TestLateResult(t *testing.T) {
 	t.Parallel()
 	network := cluster.OwnNetwork(t, 3)
@@ -62,6 +64,8 @@ func TestLateResult(t *testing.T) {
 
 // TestWaitUnderTheReleasedSupervisor shows that on_node_loss = "wait" needs no restart after an upgrade: the released
 // supervisor spares such a task when contact lapses, and kills the other one.
+//
+//rota:suite long
 func TestWaitUnderTheReleasedSupervisor(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "rota")

@@ -10,6 +10,8 @@ import (
 
 // TestMetricsCount: what every node says of its log, its messages, itself and its
 // supervisor grows with the runs of a job.
+//
+//rota:suite long
 func TestMetricsCount(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -25,6 +25,8 @@ func withNamesake(t *testing.T, name string) *cluster.Cluster {
 
 // TestMisnamedNewcomer: a node that was started with the name of another one is kept
 // out, and stays out while the owner of the name is down for a while.
+//
+//rota:suite long
 func TestMisnamedNewcomer(t *testing.T) {
 	t.Parallel()
 	const name = "n2"
@@ -64,6 +66,8 @@ func TestMisnamedNewcomer(t *testing.T) {
 
 // TestReplacedElsewhere: a node that comes with the name of one that was stopped takes
 // its place at once, also at another address.
+//
+//rota:suite long
 func TestReplacedElsewhere(t *testing.T) {
 	t.Parallel()
 	for name, between := range map[string]func(*testing.T, *cluster.Cluster){

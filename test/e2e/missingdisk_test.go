@@ -32,6 +32,7 @@ func startAndWipe(t *testing.T, nodes int) (c *cluster.Cluster, mark string) {
 	return c, mark
 }
 
+//rota:suite long
 func TestAServerWithoutItsDataCreatesNoSecondCluster(t *testing.T) {
 	t.Parallel()
 	c, mark := startAndWipe(t, 1)
@@ -44,6 +45,7 @@ func TestAServerWithoutItsDataCreatesNoSecondCluster(t *testing.T) {
 	c.WaitReady()
 }
 
+//rota:suite long
 func TestAServerWithoutItsDataRejoinsItsCluster(t *testing.T) {
 	t.Parallel()
 	c, _ := startAndWipe(t, 3)

@@ -12,6 +12,8 @@ import (
 
 // TestMonitor: while a job runs, one follower passes on what the other logs about it at level
 // debug, which that one's own log leaves out.
+//
+//rota:suite long
 func TestMonitor(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -108,6 +108,8 @@ type watched struct {
 // the cure. Before each fault, nothing has ever fired but the alerts of earlier faults.
 //
 // All nodes have one kernel, so no clock of a machine is wrong: cluster time is set away from all of them.
+//
+//rota:suite long
 func TestAlertsUnderFaults(t *testing.T) {
 	t.Parallel()
 	w := startWatched(t)

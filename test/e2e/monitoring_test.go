@@ -65,6 +65,8 @@ func TestMonitoringFiles(t *testing.T) {
 }
 
 // TestMonitoringPage: promtool finds nothing on an agent's page, in either mode, and the manual has each metric.
+//
+//rota:suite long
 func TestMonitoringPage(t *testing.T) {
 	t.Parallel()
 	c := cluster.New(t, cluster.Options{Nodes: 1, Args: []string{"--metrics-max-jobs", "1", "--metrics-group-label", "team"}})
@@ -167,6 +169,8 @@ func outputOf(t *testing.T, c *cluster.Cluster, args ...string) string {
 }
 
 // TestMonitoringWithHungPeers: the leader answers scrapes while it loses the others, and when it is alone.
+//
+//rota:suite long
 func TestMonitoringWithHungPeers(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

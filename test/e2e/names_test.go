@@ -45,6 +45,8 @@ job "每秒" {
 // TestNamesOfEveryScript follows a job through the command line whose names, and those of
 // its nodes, are in no ASCII; the agents, the file and the commands write them in different
 // forms.
+//
+//rota:suite long
 func TestNamesOfEveryScript(t *testing.T) {
 	t.Parallel()
 	names := []string{"节点一", "Müller", "узел-3"}

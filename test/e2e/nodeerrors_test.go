@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+//rota:suite long
 func TestLastingErrorsReachTheLeader(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
@@ -48,6 +49,7 @@ func TestLastingErrorsReachTheLeader(t *testing.T) {
 	awaitPrinted(t, c, "typo", false, "nodes", worker.Name)
 }
 
+//rota:suite long
 func TestExpiredCertificateIsReported(t *testing.T) {
 	t.Parallel()
 	public, private, keyErr := ed25519.GenerateKey(nil)
@@ -64,6 +66,7 @@ func TestExpiredCertificateIsReported(t *testing.T) {
 	awaitLog(t, "it expired at 2020-02-01", c.Nodes...)
 }
 
+//rota:suite long
 func TestWorkerWithATakenNameIsAProblem(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})

@@ -162,6 +162,8 @@ func checkIDs(t *testing.T, h *hookServer) {
 
 // TestExecNotification: a command hears of a failure; one that takes too long is
 // killed with what it started, and tried again. No secret shows anywhere.
+//
+//rota:suite long
 func TestExecNotification(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -230,6 +232,8 @@ func TestExecNotification(t *testing.T) {
 
 // TestSlowAndLostAreTold: a run that takes longer than its job expects, and then
 // loses its node, tells of both, and of its end.
+//
+//rota:suite long
 func TestSlowAndLostAreTold(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

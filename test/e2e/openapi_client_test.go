@@ -13,6 +13,8 @@ import (
 
 // TestGeneratedClient generates a TypeScript client from the OpenAPI description that a node serves, type-checks a
 // program that uses the client, and runs the program against the node.
+//
+//rota:suite long
 func TestGeneratedClient(t *testing.T) {
 	t.Parallel()
 	modules := clientTools(t)

@@ -53,6 +53,8 @@ func (l *callLog) of(path string) []time.Time {
 
 // TestHTTPTaskDueOnACutOffNodeIsCalledOnce cuts off a server and a worker shortly before their tasks are due. Both
 // still hold a lease at that time and can reach the URL, so only the missing claim keeps them from calling it.
+//
+//rota:suite long
 func TestHTTPTaskDueOnACutOffNodeIsCalledOnce(t *testing.T) {
 	t.Parallel()
 	const (
@@ -133,6 +135,8 @@ func waitAssigned(t *testing.T, client *api.Client, job, node string) (id string
 
 // TestOldContainerSurvivesAnOutage freezes the only server for longer than the shortest stop_after. An old container on
 // a worker continues, and one that has just started is replaced.
+//
+//rota:suite long
 func TestOldContainerSurvivesAnOutage(t *testing.T) {
 	if !long() {
 		t.Skip("takes a minute or more; make e2e runs it")

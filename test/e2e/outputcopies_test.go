@@ -83,6 +83,7 @@ func wantCLI(t *testing.T, r cluster.Result, code int, stdout, inStderr string) 
 	}
 }
 
+//rota:suite long
 func TestOutputOutlivesItsWorker(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
@@ -156,6 +157,7 @@ job "stored" {
 }
 `
 
+//rota:suite long
 func TestOutputStore(t *testing.T) {
 	t.Parallel()
 	store := cluster.StartS3(t)
@@ -205,6 +207,7 @@ func TestOutputStore(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestTheOutputOfARunThatLeavesMemoryAtOnceIsCopied(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})

@@ -51,6 +51,8 @@ func TestOverlapForbid(t *testing.T) {
 // TestManualRunAmongArmedFires: a manual run of a job that runs one at a time
 // asks back the fires that nodes hold already. It runs, alone, and every fire
 // still has its one outcome.
+//
+//rota:suite long
 func TestManualRunAmongArmedFires(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

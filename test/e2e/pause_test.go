@@ -15,6 +15,8 @@ const pastHorizon = 6 * time.Second
 
 // TestPauseResumeDelete goes through a follower. When pause or delete answers,
 // nothing more starts, the fires included that were placed on nodes already.
+//
+//rota:suite long
 func TestPauseResumeDelete(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -22,6 +22,8 @@ const placementStay = 700 * time.Millisecond
 // shards each share a pool of three, one shard a node. The processes' own records
 // say that nobody ran where it may not, that the pool and the nodes were never
 // overfull, and that of what waited the higher priority went first.
+//
+//rota:suite long
 func TestPlacement(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{NodeArgs: func(i int) []string {

@@ -10,6 +10,8 @@ import (
 )
 
 // TestRaftTimeout sets Raft's timeout, finds it on every node and in the reports, and returns to automatic timings.
+//
+//rota:suite long
 func TestRaftTimeout(t *testing.T) {
 	t.Parallel()
 	key := cluster.NewKeyFile(t)

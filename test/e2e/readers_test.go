@@ -22,6 +22,8 @@ import (
 // TestReadersInEveryState brings a run of each driver into each of its states, all in one cluster, and runs every command
 // that reads runs or jobs on each. To read the tables, set ROTA_SHOW_READERS=1 and pass -v. To select runs, use a
 // pattern such as -run TestReadersInEveryState//approval.busy.
+//
+//rota:suite long
 func TestReadersInEveryState(t *testing.T) {
 	t.Parallel()
 	scene := newReaderScene(t)

@@ -87,6 +87,7 @@ func (b *rebootBench) awaitLoss() {
 	})
 }
 
+//rota:suite long
 func TestTheRebootRecipeRebootsEachHostOnce(t *testing.T) {
 	t.Parallel()
 	b := newRebootBench(t, "30m", "w1", "w2", "w3")
@@ -119,6 +120,7 @@ func TestTheRebootRecipeRebootsEachHostOnce(t *testing.T) {
 	b.wantNodes(b.calls("fake-check"), "w1", "w2", "w2", "w3")
 }
 
+//rota:suite long
 func TestTheRebootRecipeStopsAtAHostThatStaysDown(t *testing.T) {
 	t.Parallel()
 	b := newRebootBench(t, "10s", "w1", "w2")

@@ -16,6 +16,8 @@ import (
 // TestRecover: of three disks two are lost. The third goes on as a new cluster, in which jobs
 // fire again. A lost node that comes back with its disk after all is refused until it starts
 // over, and a new one joins.
+//
+//rota:suite long
 func TestRecover(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -93,6 +95,8 @@ job "tick" {
 }
 
 // TestRecoverASecuredNode: the others are asked with the key, and without it nothing is decided.
+//
+//rota:suite long
 func TestRecoverASecuredNode(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

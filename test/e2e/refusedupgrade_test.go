@@ -65,6 +65,7 @@ func (n upgradedNode) waitFormat(want int) {
 	})
 }
 
+//rota:suite long
 func TestReloadRefusesOldAgent(t *testing.T) {
 	t.Parallel()
 	for version, release := range map[string]cluster.Release{"0.2.0": releases[1].Release, "0.3.0": releases[2].Release, "0.4.0": releases[3].Release, "0.5.0": cluster.Release050} {
@@ -77,6 +78,8 @@ func TestReloadRefusesOldAgent(t *testing.T) {
 }
 
 // TestReloadIsRefusedUntilEveryStepIsTaken follows the messages from version 0.5.0 to the current program.
+//
+//rota:suite long
 func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	t.Parallel()
 	next := cluster.LatestRelease.Program(t)
@@ -126,6 +129,8 @@ func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 
 // TestFirstSupervisorIsRefused covers the only supervisor that stops its agent without asking the new program. The new
 // agent must leave the data alone, so that the old program can return before the jobs are stopped.
+//
+//rota:suite long
 func TestFirstSupervisorIsRefused(t *testing.T) {
 	t.Parallel()
 	c, n := startRelease(t, cluster.FirstRelease, "")

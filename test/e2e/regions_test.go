@@ -19,6 +19,8 @@ const measuredWithin = time.Minute
 // measured orders them rightly within a minute; work whose region is down goes to
 // the nearest other one, unless it must not leave it; what an operator declares
 // counts instead of what is measured.
+//
+//rota:suite long
 func TestRegions(t *testing.T) {
 	t.Parallel()
 	network := cluster.OwnNetwork(t, 3)

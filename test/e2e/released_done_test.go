@@ -42,6 +42,8 @@ job "provision" {
 
 // TestFailuresOfTheReleaseAreMadeUpAfterAnUpgrade checks that a heal resumes a run of the release, and that open alerts
 // recover, even that of a group whose runs have become side runs.
+//
+//rota:suite long
 func TestFailuresOfTheReleaseAreMadeUpAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -13,6 +13,8 @@ import (
 
 // TestTryUpgrade upgrades every node of the latest release under a hold, goes back, and then
 // upgrades for good.
+//
+//rota:suite long
 func TestTryUpgrade(t *testing.T) {
 	t.Parallel()
 	r := latest

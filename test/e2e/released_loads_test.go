@@ -39,6 +39,8 @@ job "steps" {
 
 // TestIncrementalLoadsKeepTheirValuesInAnUpgrade checks that the first load after an upgrade starts where the last one of
 // the release has ended, and that a stored job which would now be refused can be applied again and rolled back.
+//
+//rota:suite long
 func TestIncrementalLoadsKeepTheirValuesInAnUpgrade(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -69,6 +69,8 @@ func TestUpgradeFromReleased(t *testing.T) {
 
 // TestOpenReleased stops every node of a release, and starts the current program on the same data. Three servers leave
 // snapshots and the rest of the log. A single server leaves only its log, as a quiet cluster does.
+//
+//rota:suite long
 func TestOpenReleased(t *testing.T) {
 	t.Parallel()
 	for _, r := range releases {

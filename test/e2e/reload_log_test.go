@@ -10,6 +10,8 @@ import (
 
 // TestReloadsLogNoError: replacing the agents of a cluster, one after the other, while
 // runs are followed, is nothing that an operator must look at.
+//
+//rota:suite long
 func TestReloadsLogNoError(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

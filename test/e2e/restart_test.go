@@ -13,6 +13,8 @@ import (
 // TestKillAll kills every agent at once. When they are back, jobs, versions,
 // outcomes and runs are as they were, and the schedule goes on without a gap in
 // the ledger.
+//
+//rota:suite long
 func TestKillAll(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

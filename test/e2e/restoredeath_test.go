@@ -17,6 +17,8 @@ import (
 
 // TestLeaderDiesWhileRestoring: whenever it dies, the nodes have all of the backup or
 // nothing of it, the dead one included once it is back.
+//
+//rota:suite long
 func TestLeaderDiesWhileRestoring(t *testing.T) {
 	if !long() {
 		t.Skip("takes a minute or more; make e2e runs it")

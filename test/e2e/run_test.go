@@ -209,6 +209,8 @@ func waitRun(t *testing.T, client *api.Client, id string) api.Run {
 
 // TestBrokenOutputFolder: where a node can store no output, what a job printed last is still
 // there, and every command says why the rest is not.
+//
+//rota:suite long
 func TestBrokenOutputFolder(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

@@ -28,6 +28,8 @@ job "program" {
 `
 
 // Scripts that version 0.5.0 has stored keep their behavior until their files are applied.
+//
+//rota:suite long
 func TestScriptsOfVersion050SurviveTheUpgrade(t *testing.T) {
 	t.Parallel()
 	f := upgradedWith(t, scriptJobs)

@@ -175,6 +175,8 @@ func filesWith(t *testing.T, n *cluster.Node, text string) (found []string) {
 }
 
 // TestSecretsAndTokensOutliveTheirKey: a rotation of the key file takes them along, and so does a backup.
+//
+//rota:suite long
 func TestSecretsAndTokensOutliveTheirKey(t *testing.T) {
 	t.Parallel()
 	keyFile, file := cluster.NewKeyFile(t), filepath.Join(t.TempDir(), "shown")

@@ -51,6 +51,8 @@ func request(t *testing.T, method, url, body string, headers ...string) (int, st
 func secure(addr string) string { return strings.Replace(addr, "http://", "https://", 1) }
 
 // TestPlainConnectionsToASecuredCluster: nothing but questions after a node's health is answered.
+//
+//rota:suite long
 func TestPlainConnectionsToASecuredCluster(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
@@ -94,6 +96,8 @@ func TestPlainConnectionsToASecuredCluster(t *testing.T) {
 
 // TestJoinWithoutTheRightKey: who lacks the key, or has another one, learns what to do, and is nobody to
 // the cluster. The same goes for a node with a key and a cluster that is still open.
+//
+//rota:suite long
 func TestJoinWithoutTheRightKey(t *testing.T) {
 	t.Parallel()
 	file, other := cluster.NewKeyFile(t), cluster.NewKeyFile(t)
@@ -133,6 +137,8 @@ func TestJoinWithoutTheRightKey(t *testing.T) {
 
 // TestNewNodeSecuresNoOpenCluster: a node that has its key already, and sees no other, meets a new one with
 // the same key. Its cluster stays open until a person secures it.
+//
+//rota:suite long
 func TestNewNodeSecuresNoOpenCluster(t *testing.T) {
 	t.Parallel()
 	file := cluster.NewKeyFile(t)
@@ -158,6 +164,8 @@ func TestNewNodeSecuresNoOpenCluster(t *testing.T) {
 
 // TestNodeWithAnotherKeyIsCutOff: one that missed the change of the key file says so, and not that the
 // others may be gone for good.
+//
+//rota:suite long
 func TestNodeWithAnotherKeyIsCutOff(t *testing.T) {
 	t.Parallel()
 	shared, file := cluster.NewKeyFile(t), cluster.NewKeyFile(t)
@@ -191,6 +199,8 @@ func TestNodeWithAnotherKeyIsCutOff(t *testing.T) {
 
 // TestKeyFileOfAnAgent: one that others can read is refused, and without its key a node of a secured
 // cluster does not start.
+//
+//rota:suite long
 func TestKeyFileOfAnAgent(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "etc", "cluster.key")

@@ -155,6 +155,7 @@ func TestSupportRestartsTwoOfFiveHosts(t *testing.T) {
 	})
 }
 
+//rota:suite long
 func TestOneCommandOnManyHosts(t *testing.T) {
 	t.Parallel()
 	f, words := newHostFarm(t, 3), strings.Fields
@@ -182,6 +183,7 @@ func TestOneCommandOnManyHosts(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestARollbackStaysOnTheChosenHosts(t *testing.T) {
 	t.Parallel()
 	f, words := newHostFarm(t, 2), strings.Fields
@@ -216,6 +218,7 @@ job "rollback" {
 	}
 }
 
+//rota:suite long
 func TestARunFailsWithoutANamedHost(t *testing.T) {
 	t.Parallel()
 	f, words := newHostFarm(t, 2), strings.Fields

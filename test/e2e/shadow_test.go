@@ -14,6 +14,8 @@ import (
 )
 
 // TestShadow moves a crontab in: its job starts nothing, agrees with cron's log, and runs once it is released.
+//
+//rota:suite long
 func TestShadow(t *testing.T) {
 	t.Parallel()
 	c, mark := cluster.Start(t, cluster.Options{Nodes: 1}), filepath.Join(t.TempDir(), "ran")

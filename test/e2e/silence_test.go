@@ -33,6 +33,8 @@ job "known" {
 `
 
 // TestSilencedAndRefusedAlerts has three jobs fail: one is silenced, and the chat refuses every message about the second.
+//
+//rota:suite long
 func TestSilencedAndRefusedAlerts(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

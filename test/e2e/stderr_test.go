@@ -16,6 +16,8 @@ import (
 // TestLogReaderHangs: nobody reads the leader's stderr any more. A follower that
 // restarts, about which the leader has much to say, holds up neither writes nor runs,
 // and the leader's agent can be replaced. The log goes on when it is read again.
+//
+//rota:suite long
 func TestLogReaderHangs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
@@ -47,6 +49,8 @@ func TestLogReaderHangs(t *testing.T) {
 // TestLogReaderGoes: the reader of stderr goes away. Supervisor and jobs live on,
 // whichever of supervisor and agent has something to log, and jobs are started with
 // SIGPIPE at its default.
+//
+//rota:suite long
 func TestLogReaderGoes(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
@@ -90,6 +94,8 @@ func checkSIGPIPE(t *testing.T, notes *notes) {
 }
 
 // TestSupervisorLogHangs: the end of a node waits for no reader of its log.
+//
+//rota:suite long
 func TestSupervisorLogHangs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

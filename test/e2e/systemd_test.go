@@ -16,6 +16,8 @@ import (
 
 // TestServiceStates: systemd is told when the service is ready, that it reloads, why a reload was
 // refused, and that it stops. Jobs and the agent have nothing to do with that.
+//
+//rota:suite long
 func TestServiceStates(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "notify")

@@ -42,6 +42,8 @@ func (s systems) run(job string, want model.RunState) api.Run {
 }
 
 // TestTheUsualWorkWithADeadNode: what clusters are founded for, and its edges.
+//
+//rota:suite long
 func TestTheUsualWorkWithADeadNode(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 5, NodeArgs: func(i int) []string {

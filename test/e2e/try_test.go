@@ -94,6 +94,7 @@ func TestTry(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestTryWithALastSuccess(t *testing.T) {
 	t.Parallel()
 	const job = `job "load" {
@@ -122,6 +123,8 @@ const endlessJob = `job "endless" {
 }`
 
 // TestTryIsPrivateAndCleansUp interrupts "rota try" while nobody reads its output.
+//
+//rota:suite long
 func TestTryIsPrivateAndCleansUp(t *testing.T) {
 	t.Parallel()
 	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGPIPE} {

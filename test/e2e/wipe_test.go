@@ -19,6 +19,8 @@ const rejoinWithin = 90 * time.Second
 // TestWipedNode: a follower loses its disk and comes back under its name. It
 // gets a new identity, joins without a vote, and votes once it is stable; the
 // old identity goes. Meanwhile no fire is lost or doubled.
+//
+//rota:suite long
 func TestWipedNode(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})

@@ -180,6 +180,7 @@ func TestJobsRunOnWorkers(t *testing.T) {
 	}
 }
 
+//rota:suite long
 func TestAWorkerPollsForAnExpectedBody(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})

@@ -45,6 +45,7 @@ func awaitScaled(t *testing.T, c *cluster.Cluster, changes int) {
 	}
 }
 
+//rota:suite long
 func TestAutoscaleWorkers(t *testing.T) {
 	t.Parallel()
 	c, token := startServersOnly(t, 3)

@@ -81,6 +81,8 @@ func (b *balancer) dropConnections() {
 
 // TestLiveLogsThroughALoadBalancer follows a log through each server. The worker opens a new connection for each log,
 // which the load balancer usually sends to a server that has not asked for it.
+//
+//rota:suite long
 func TestLiveLogsThroughALoadBalancer(t *testing.T) {
 	t.Parallel()
 	t.Run("round robin", func(t *testing.T) { followThroughBalancer(t, func(i int) int { return i % 3 }) })

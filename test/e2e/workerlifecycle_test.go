@@ -40,6 +40,8 @@ func awaitSuccess(t *testing.T, c *cluster.Cluster, id string) {
 }
 
 // TestWhyARunWaitsForAWorker checks that the cause of one waiting run follows the workers as they come and go.
+//
+//rota:suite long
 func TestWhyARunWaitsForAWorker(t *testing.T) {
 	t.Parallel()
 	c, token := startServersOnly(t, 1)
@@ -89,6 +91,7 @@ func fakeBoots(t *testing.T, n *cluster.Node) (reboot func()) {
 	return reboot
 }
 
+//rota:suite long
 func TestBootTriggerOnAWorker(t *testing.T) {
 	t.Parallel()
 	c, token := startServersOnly(t, 1)
@@ -132,6 +135,7 @@ func TestBootTriggerOnAWorker(t *testing.T) {
 	expectOneMoreRun("path")
 }
 
+//rota:suite long
 func TestAWorkerBecomesFaultyAndRecovers(t *testing.T) {
 	t.Parallel()
 	small := cluster.SmallDisk(t, "size=256k")

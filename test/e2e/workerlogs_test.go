@@ -34,6 +34,8 @@ func awaitStdout(t *testing.T, command *cluster.Command, text string) {
 }
 
 // TestLogsOfWorkers reads through all three servers, of which at least one has no session with the worker.
+//
+//rota:suite long
 func TestLogsOfWorkers(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

@@ -54,6 +54,8 @@ func recoverFrom(t *testing.T, c *cluster.Cluster, survivor *cluster.Node, flags
 }
 
 // TestRecoverKeepsTheWorkOfAWorker checks that work which the worker has completed during the outage is not repeated.
+//
+//rota:suite long
 func TestRecoverKeepsTheWorkOfAWorker(t *testing.T) {
 	t.Parallel()
 	c, token := startServersOnly(t, 3)
@@ -108,6 +110,8 @@ func TestRecoverKeepsTheWorkOfAWorker(t *testing.T) {
 }
 
 // TestRecoverWaitsForTheWorkOfAWorker recovers from a log that lacks the run which the worker is executing.
+//
+//rota:suite long
 func TestRecoverWaitsForTheWorkOfAWorker(t *testing.T) {
 	t.Parallel()
 	if !long() {

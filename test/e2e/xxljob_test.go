@@ -123,6 +123,8 @@ func (a *application) printed() string {
 }
 
 // TestHandlersOfARealExecutor runs handlers in two applications, and kills the leader while it is following two calls.
+//
+//rota:suite long
 func TestHandlersOfARealExecutor(t *testing.T) {
 	t.Parallel()
 	c, admins := cluster.New(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)}), map[*cluster.Node]string{}
@@ -202,6 +204,8 @@ func TestHandlersOfARealExecutor(t *testing.T) {
 
 // TestFollowedHandlerLogSurvivesADrain drains the server that follows a call, and then reloads its successor. A forced
 // drain kills a handler only on the last server.
+//
+//rota:suite long
 func TestFollowedHandlerLogSurvivesADrain(t *testing.T) {
 	t.Parallel()
 	c := cluster.New(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})

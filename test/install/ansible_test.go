@@ -18,6 +18,8 @@ import (
 
 // TestAnsible plays the role of docs/examples/ansible: it makes a cluster, changes nothing when played
 // again, changes settings and the version while a job goes on, and adds a machine and a worker.
+//
+//rota:suite long
 func TestAnsible(t *testing.T) {
 	t.Parallel()
 	machine.Need(t)

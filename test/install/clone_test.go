@@ -10,6 +10,8 @@ import (
 )
 
 // TestPackagesFromAClone runs the first command of the install page in a clone that has neither tags nor history.
+//
+//rota:suite long
 func TestPackagesFromAClone(t *testing.T) {
 	t.Parallel()
 	cluster.Tool(t, "dpkg")

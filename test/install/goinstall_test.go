@@ -54,6 +54,8 @@ func main() {
 // TestGoInstall: "go install" of a version, from a git address, gives a program that knows its version
 // and runs a job and serves the page; and the client works in a module of its own. Of this tree it sees what is
 // committed.
+//
+//rota:suite long
 func TestGoInstall(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -51,6 +51,8 @@ job "long" {
 
 // TestComposeCluster follows the instructions in the Compose file of a release, with the image of that
 // release. The cluster must run jobs, and survive the replacement and the death of its containers.
+//
+//rota:suite long
 func TestComposeCluster(t *testing.T) {
 	t.Parallel()
 	cluster.Tool(t, "podman")
@@ -195,6 +197,8 @@ func (c *compose) waitReady() map[string]string {
 }
 
 // TestImageArchive reads the archive in the format of "docker load", whereas podman reads it as an OCI layout.
+//
+//rota:suite long
 func TestImageArchive(t *testing.T) {
 	t.Parallel()
 	built := olderRelease(t)

@@ -43,6 +43,8 @@ func packagesOf(t *testing.T, version string, variables ...string) release {
 
 // TestFirstHour is what a new user does, by the packages alone: a cluster of three machines, a job, an
 // alert; then an upgrade that no job notices, and a removal.
+//
+//rota:suite long
 func TestFirstHour(t *testing.T) {
 	t.Parallel()
 	machine.Need(t)

@@ -10,6 +10,8 @@ import (
 )
 
 // TestSameBytes: whoever builds a commit, wherever and however, gets the same packages.
+//
+//rota:suite long
 func TestSameBytes(t *testing.T) {
 	t.Parallel()
 	if out, err := exec.CommandContext(t.Context(), "git", "status", "--porcelain").Output(); err != nil || len(out) > 0 {

@@ -24,6 +24,8 @@ func TestPackageHasTheSameMinimum(t *testing.T) {
 
 // TestPackageRefusesOldNode installs the package over a running node of version 0.1.0, with dpkg and with rpm. The
 // package must change nothing until the service has been stopped.
+//
+//rota:suite long
 func TestPackageRefusesOldNode(t *testing.T) {
 	t.Parallel()
 	machine.Need(t)

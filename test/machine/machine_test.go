@@ -10,6 +10,7 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(cluster.Main(m)) }
 
+//rota:suite long
 func TestMachinesDoNotShareCgroups(t *testing.T) {
 	Need(t)
 	network := cluster.OwnNetwork(t, 2)
