@@ -27,7 +27,7 @@ func (m *MakeUp) covers(at model.Time) bool { return m.From <= at && at <= m.To 
 
 func (c *Call) sendMakeUp(ctx context.Context, client *api.Client) (err error) {
 	m := &c.MakeUp
-	options := api.BackfillOptions{Period: api.Period{From: m.From.String(), To: m.To.String()}, Parallel: 2}
+	options := api.BackfillOptions{Period: api.Period{From: m.From.String(), To: m.To.String()}}
 	var answer api.Backfilled
 	if c.Op == Heal {
 		job := api.Selection{Namespace: c.Job.Namespace, Job: c.Job.Name}
