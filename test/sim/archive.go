@@ -34,14 +34,23 @@ func (c *Cluster) archiveOf(n *Node) (*api.Incomplete, error) {
 	return check.ListedOnce(ctx, clients.apis[n.Name], jobNamed(brief), started)
 }
 
-// checkArchives fails the test unless every server lists the whole past of the job brief.
-func (c *Cluster) checkArchives() {
+// fillWithin is how long after the last fault a server may report the gap that an installed snapshot has left in its
+// archive. If a fault has kept it from fetching the records, it tries again after 30 s.
+const fillWithin = 40 * time.Second
+
+// checkArchives fails the test unless every server lists the whole past of the job brief by the deadline.
+func (c *Cluster) checkArchives(deadline time.Time) {
 	c.t.Helper()
 	for _, n := range c.nodes {
 		if !n.Up() || n.wiped && n.store.Read().Job(jobNamed(brief)) == nil { // it has not joined again yet
 			continue
 		}
-		if missing, err := c.archiveOf(n); missing != nil || err != nil {
+		missing, err := c.archiveOf(n)
+		for missing != nil && err == nil && time.Now().Before(deadline) {
+			c.Run(time.Second)
+			missing, err = c.archiveOf(n)
+		}
+		if missing != nil || err != nil {
 			c.t.Errorf("the archive of %s: %+v, %v", n.Name, missing, err)
 		}
 	}

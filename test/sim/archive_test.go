@@ -110,7 +110,7 @@ func TestTheArchiveSurvivesTheFaultsOfOneServer(t *testing.T) {
 		n.Start()
 		c.Wait("the new server has the state", 3*time.Minute, func() bool { return n.store.Read().Job(jobNamed(brief)) != nil })
 		c.awaitArchive(n)
-		c.checkArchives()
+		c.checkArchives(time.Now())
 	})
 }
 

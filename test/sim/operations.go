@@ -50,7 +50,11 @@ func (t *Trace) countMakeUps(e *check.Evidence) {
 func (g *generator) addOperations(seed uint64) {
 	g.Rand = rand.New(rand.NewPCG(seed, 3))
 	if seed%5 != 0 {
-		g.add(0, "snapshots", pick(g, "8 2", "8 8", "30 8", "30 40"))
+		trailing := pick(g, "8", "8", "40")
+		if g.spread { // a distant server would never catch up with a log that is shorter than its round trip
+			trailing = "40"
+		}
+		g.add(0, "snapshots", pick(g, "8", "30"), trailing)
 	}
 	if seed%4 < 2 {
 		held := []string{pick(g, "n1", "n2", "n3"), g.anyNode()} // the first is a founder

@@ -78,9 +78,10 @@ func Play(t *testing.T, s Schedule) *Result {
 		}
 		p.sample()
 	}
-	result := &Result{Verdict: *p.judge(p.finish())}
+	end := p.finish()
+	result := &Result{Verdict: *p.judge(end)}
 	p.checkLedger()
-	p.c.checkArchives()
+	p.c.checkArchives(end.recovery.Healed.Add(fillWithin))
 	p.c.checkFormatRaised()
 	result.Violations = append(result.Violations, p.c.checkWorkspacesRemoved()...)
 	result.Effects = p.c.Trace.countedEffects()
