@@ -65,8 +65,9 @@ func (g *gate) pass(dead <-chan struct{}, givenUp <-chan struct{}) bool {
 // agent still had under way is not written.
 type disk struct {
 	*raft.InmemStore
-	host *Node
-	dead <-chan struct{}
+	snaps *snapshots
+	host  *Node
+	dead  <-chan struct{}
 }
 
 // write holds a write up as the disk is slow or hangs, and as the agent is frozen.
@@ -91,7 +92,7 @@ func (d *disk) StoreLog(l *raft.Log) error { return d.StoreLogs([]*raft.Log{l}) 
 func (d *disk) StoreLogs(logs []*raft.Log) error {
 	return d.write(func() error {
 		if len(logs) > 0 {
-			d.host.cluster.Trace.stored(d.host.Name, d.host.termAt(logs[0].Index-1), logs)
+			d.host.cluster.Trace.stored(d.host.Name, termAt(d, d.snaps, logs[0].Index-1), logs)
 		}
 		return d.InmemStore.StoreLogs(logs)
 	})

@@ -88,7 +88,7 @@ func (n *Node) start() error {
 		c.Trace.count(SnapshotLoaded)
 	}
 	n.dead = make(chan struct{})
-	d := &disk{n.logs, n, n.dead}
+	d := &disk{n.logs, n.snaps, n, n.dead}
 	stores := raftnode.Stores{Log: d, Stable: d, Snapshots: snapshotDisk{n.snaps, d}}
 	seams := n.seams()
 	seams.Listen, seams.Gossip, seams.Keys = c.Net.listen, gossip, c.keys

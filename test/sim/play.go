@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -246,6 +247,7 @@ func (p *player) finish() ending {
 	r.Stuck = p.awaitEnds()
 	p.sample()
 	p.clients.wg.Wait()
+	synctest.Wait() // the replicas, the log and the records must all show the same moment
 	return ending{recovery: r, quiet: quiet, followers: followers}
 }
 

@@ -41,10 +41,10 @@ func (t *Trace) stored(node string, term uint64, logs []*raft.Log) {
 	}
 }
 
-// termAt returns the term of an entry that is in the host's log or is the last of its snapshot, and 0 for any other.
-func (n *Node) termAt(index uint64) uint64 {
+// termAt returns the term of an entry that is in a log or is the last of its newest snapshot, and 0 for any other.
+func termAt(logs raft.LogStore, snaps *snapshots, index uint64) uint64 {
 	var entry raft.Log
-	if s := n.snaps.newest(); n.logs.GetLog(index, &entry) != nil && s != nil && s.Index == index {
+	if s := snaps.newest(); logs.GetLog(index, &entry) != nil && s != nil && s.Index == index {
 		return s.Term
 	}
 	return entry.Term
@@ -56,7 +56,7 @@ func (c *Cluster) committed() (log []*storedEntry) {
 	store := c.freshest()
 	host := c.nodes[slices.IndexFunc(c.nodes, func(n *Node) bool { return n.store == store })]
 	index := store.Index() - store.IndexOf(0)
-	id := entryID{index, host.termAt(index)}
+	id := entryID{index, termAt(host.logs, host.snaps, index)}
 	c.Trace.mu.Lock()
 	defer c.Trace.mu.Unlock()
 	for entry := c.Trace.entries[id]; entry != nil; entry = c.Trace.entries[entry.previous] {

@@ -106,7 +106,7 @@ type snapshotDisk struct {
 func (d snapshotDisk) Create(version raft.SnapshotVersion, index, term uint64, servers raft.Configuration, serversIndex uint64, t raft.Transport) (raft.SnapshotSink, error) {
 	sink, err := d.snapshots.Create(version, index, term, servers, serversIndex, t)
 	effect := SnapshotTaken
-	if d.disk.host.termAt(index) != term { // a server takes snapshots only of entries that it has
+	if termAt(d.disk, d.snapshots, index) != term { // a server takes snapshots only of entries that it has
 		effect = SnapshotInstalled
 	}
 	return diskSink{sink, d.disk, effect}, err
