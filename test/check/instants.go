@@ -44,13 +44,14 @@ func conflicting(fires []model.Fire) bool {
 	return false
 }
 
-// mayOverlap reports whether two rows are skipped ranges of different schedules, of which one has no count, or which a
-// restore has both skipped. Each covers only the times of its schedule, and query.OwnTimes counts a time that they
+// mayOverlap reports whether two rows of different schedules were both skipped by a restore, or are skipped ranges of
+// which one has no count. Each covers only the times of its schedule, and query.OwnTimes counts a time that they
 // share once.
 func mayOverlap(a, b model.Fire) bool {
 	isRange := func(f model.Fire) bool { return f.Until != 0 && f.Outcome == model.OutcomeSkipped }
-	restored := a.Reason == model.ReasonRestored && b.Reason == model.ReasonRestored
-	return isRange(a) && isRange(b) && (restored || min(a.Count, b.Count) == 0) && a.Version == b.Version && a.Schedule != b.Schedule
+	restored := func(f model.Fire) bool { return f.Outcome == model.OutcomeSkipped && f.Reason == model.ReasonRestored }
+	shared := restored(a) && restored(b) || isRange(a) && isRange(b) && min(a.Count, b.Count) == 0
+	return shared && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // ran checks a fire that ran by the ledger. One whose run was cancelled, or that

@@ -1,6 +1,10 @@
 package check
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 func TestRestore(t *testing.T) {
 	for name, tc := range map[string]struct {
@@ -25,5 +29,23 @@ func TestRestore(t *testing.T) {
 			e.Restore.Forgotten = []Process{forgotten}
 			wantKind(t, e, tc.kind)
 		})
+	}
+}
+
+func TestARestoreMaySkipATimeInEachSchedule(t *testing.T) {
+	span := model.Fire{ScheduledAt: at(1), Until: at(4), Count: 4, Outcome: model.OutcomeSkipped, Reason: model.ReasonRestored}
+	for name, tc := range map[string]struct {
+		schedule  int
+		outcome   string
+		conflicts bool
+	}{
+		"another schedule":  {1, model.OutcomeSkipped, false},
+		"the same schedule": {0, model.OutcomeSkipped, true},
+		"a time that ran":   {1, model.OutcomeRan, true},
+	} {
+		row := model.Fire{ScheduledAt: at(2), Schedule: tc.schedule, Outcome: tc.outcome, Reason: model.ReasonRestored}
+		if got := conflicting([]model.Fire{span, row}); got != tc.conflicts {
+			t.Errorf("%s: conflicting = %t", name, got)
+		}
 	}
 }
