@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"sync"
 	"testing"
 
@@ -85,7 +86,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	}
 	checkInvariants(t, copied.view())
 	for _, row := range rowTypes {
-		if l.view().rows.First(primaryOf(row.table)) == nil {
+		if len(maps.Collect(l.view().rows.Ascend(primaryOf(row.table), nil, nil))) == 0 {
 			t.Errorf("the test has no row in %s", row.table)
 		}
 	}

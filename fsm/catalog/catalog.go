@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"github.com/rota-scheduler/rota/fsm/ledger"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -44,7 +45,7 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{jobs: newTree(lessJob), pages: newTree(lessPage), mishaps: newTree(lessMishap), runs: newTree(lessRun)}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{jobs: memstore.NewSet(lessJob), pages: memstore.NewSet(lessPage), mishaps: memstore.NewSet(lessMishap), runs: memstore.NewSet(lessRun)}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Fork returns, in constant time, the writer of a copy of a catalog. Any goroutine may call it.

@@ -6,27 +6,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
-// degree is half the entries of a node, which a write copies.
-const degree = 12
-
-// tree is an ordered set of entries.
-//
-// It is an interface to keep builds short. If [Catalog] named the generic B-tree type, every package that uses the
-// state would compile all methods of that type again, for each kind of entry.
-type tree[E any] interface {
-	Set(entry E) (previous E, replaced bool)
-	Delete(key E) (previous E, deleted bool)
-	Get(key E) (entry E, found bool)
-	Len() int
-	Items() []E
-	Scan(yield func(E) bool)
-	Ascend(from E, yield func(E) bool)
-}
-
-// newTree returns an empty tree without a lock. It needs none, because readers only get copies that never change.
-func newTree[E any](less func(a, b E) bool) tree[E] {
-	return btree.NewBTreeGOptions(less, btree.Options{Degree: degree, NoLocks: true})
-}
+// tree is an ordered set of entries. It needs no lock, because readers only get copies that never change.
+type tree[E any] = memstore.Set[E]
 
 // clone copies a tree in constant time.
 func clone[E any](t tree[E]) tree[E] { return t.(*btree.BTreeG[E]).Copy() }
@@ -38,7 +19,7 @@ func fork[E any](t tree[E]) tree[E] {
 }
 
 func compact[E any](t tree[E], less func(a, b E) bool) tree[E] {
-	full := newTree(less)
+	full := memstore.NewSet(less)
 	for entry := range memstore.Interleaved(t.Items()) {
 		full.Set(entry)
 	}

@@ -142,6 +142,3 @@ func (s *Snapshot) Descend(i Index, start []byte) iter.Seq2[string, any] {
 		s.trees[i].Descend(Frozen(start), yield)
 	}
 }
-
-// First returns the row with the lowest key, or nil.
-func (s *Snapshot) First(i Index) any { return s.trees[i].First() }

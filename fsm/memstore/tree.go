@@ -47,14 +47,6 @@ func (t Tree) Get(key string) any {
 	return row
 }
 
-// First returns the row with the lowest key, or nil.
-//
-//go:noinline
-func (t Tree) First() any {
-	_, row, _ := t.rows.(*rowMap).Min()
-	return row
-}
-
 // Ascend yields the rows in the order of their keys, from start on.
 //
 //go:noinline

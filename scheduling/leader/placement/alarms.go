@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -59,8 +60,8 @@ func subjectsOfRun(v *fsm.View, run *model.Run, s *model.Shard) []subject {
 // once, and is then cancelled.
 type alarms[T comparable] struct {
 	of        map[T]*alarm[T]
-	bySubject orderedSet[interest[T]]
-	byTime    orderedSet[*alarm[T]]
+	bySubject memstore.Set[interest[T]]
+	byTime    memstore.Set[*alarm[T]]
 	// created counts the alarms, to give each a number.
 	created uint64
 }
@@ -81,13 +82,13 @@ type interest[T any] struct {
 func newAlarms[T comparable]() alarms[T] {
 	return alarms[T]{
 		of: map[T]*alarm[T]{},
-		bySubject: newOrderedSet(func(a, b interest[T]) bool {
+		bySubject: memstore.NewSet(func(a, b interest[T]) bool {
 			if x, y := a.subject, b.subject; *x != *y {
 				return cmp.Or(int(x.kind-y.kind), strings.Compare(x.name, y.name), strings.Compare(x.namespace, y.namespace)) < 0
 			}
 			return a.alarm.number < b.alarm.number
 		}),
-		byTime: newOrderedSet(func(a, b *alarm[T]) bool { return a.at < b.at || a.at == b.at && a.number < b.number }),
+		byTime: memstore.NewSet(func(a, b *alarm[T]) bool { return a.at < b.at || a.at == b.at && a.number < b.number }),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -26,7 +27,7 @@ import (
 type queue struct {
 	shards map[shardKey]*waiter
 	// agenda has the shards that the round is to visit: the unexamined ones, and the next one of each lane that matters.
-	agenda orderedSet[*waiter]
+	agenda memstore.Set[*waiter]
 	lanes  map[demandClass]*lane
 	alarms alarms[*waiter]
 }
@@ -49,8 +50,8 @@ type waiter struct {
 }
 
 // newOrder returns an empty set that is sorted like [fsm.View.Pending].
-func newOrder() orderedSet[*waiter] {
-	return newOrderedSet(func(a, b *waiter) bool {
+func newOrder() memstore.Set[*waiter] {
+	return memstore.NewSet(func(a, b *waiter) bool {
 		x, y := a.shard, b.shard
 		if x.Line != y.Line {
 			return x.Line < y.Line
@@ -60,7 +61,7 @@ func newOrder() orderedSet[*waiter] {
 }
 
 // after returns the first member of a set that follows w, or nil. w need not be a member.
-func after(set orderedSet[*waiter], w *waiter) (next *waiter) {
+func after(set memstore.Set[*waiter], w *waiter) (next *waiter) {
 	set.Ascend(w, func(other *waiter) bool {
 		if other != w {
 			next = other
@@ -191,7 +192,7 @@ func (c *Cluster) demandOf(r *Request) demandClass {
 // lane holds the shards of one demandClass that wait for room.
 type lane struct {
 	class   demandClass
-	waiters orderedSet[*waiter]
+	waiters memstore.Set[*waiter]
 	// blockedIn is the latest round in which there was no room.
 	blockedIn int
 	// searched is the position in Cluster.changes at which no node had room. Only the nodes after it can have any.
