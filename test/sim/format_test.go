@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-const firstOpcodeOfFormat11 model.Opcode = 400
+const firstOpcodeOfFormat12 model.Opcode = 500
 
 // TestMixedVersions: a cluster with a node of an older version writes nothing
 // that it does not know, through failovers; once it is upgraded everything may be
@@ -22,7 +22,7 @@ func TestMixedVersions(t *testing.T) {
 		c := NewCluster(t, Options{Formats: formats})
 		written := func() int { return c.Nodes()[0].Store().Read().Settings().Format }
 		newer := func() error {
-			_, _, err := c.Leader().agent.Propose(context.Background(), firstOpcodeOfFormat11, struct{}{})
+			_, _, err := c.Leader().agent.Propose(context.Background(), firstOpcodeOfFormat12, struct{}{})
 			return err
 		}
 		c.Run(30 * time.Second)

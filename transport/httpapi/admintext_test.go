@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -21,9 +22,9 @@ func (w *twoTeams) failWithPasswords() {
 	w.loads = map[string]api.NodeLoad{w.store.Read().NodeByName("n1").ID: {
 		BackupError: cause, UpgradeError: cause, Copies: &model.OutputCopies{StoreError: cause},
 		Findings: &model.NodeFindings{Errors: []model.NodeError{
-			{Kind: model.NodeErrorFence, Subject: "n2", Text: "the lost node n2 cannot be fenced, so its work waits: " + cause},
-			{Kind: model.NodeErrorSetting, Subject: "fence", Text: "the command of the fence block cannot be run: " + cause},
-			{Kind: model.NodeErrorReload, Text: "the latest reload was refused, so the agent keeps its previous settings: " + cause},
+			model.NodeError{Kind: model.NodeErrorFence, Subject: "n2", Text: "the lost node n2 cannot be fenced, so its work waits"}.WithCause(errors.New(cause)),
+			model.NodeError{Kind: model.NodeErrorSetting, Subject: "fence", Text: "the command of the fence block cannot be run"}.WithCause(errors.New(cause)),
+			model.NodeError{Kind: model.NodeErrorReload, Text: "the latest reload was refused, so the agent keeps its previous settings"}.WithCause(errors.New(cause)),
 		}},
 	}}
 	settings := w.store.Settings().ClusterSettings

@@ -27,8 +27,7 @@ const (
 type Heartbeat struct {
 	Node        string `json:"n"`
 	Incarnation uint64 `json:"i"`
-	// StopAfterGrows repeats what the worker said when it connected, because the log could not record that if the
-	// cluster had an older format then.
+	// StopAfterGrows repeats what the worker said when it connected. Only a leader of version 0.6.0 reads it.
 	StopAfterGrows bool `json:"g,omitempty"`
 	wire.Heartbeat
 }

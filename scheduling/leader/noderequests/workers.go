@@ -110,10 +110,8 @@ func (h *Handler) Heartbeats(batch []relay.Heartbeat) (relay.Grants, error) {
 		if row == nil || !row.Worker || row.Removed() || row.Incarnation != hb.Incarnation {
 			continue // its relay ends the session once it has applied the same entries
 		}
-		if row.Gone() || row.Revoked != nil || hb.StopAfterGrows && !row.StopAfterGrows {
-			described := *row
-			described.StopAfterGrows = hb.StopAfterGrows
-			h.Registrar.See(described, false)
+		if row.Gone() || row.Revoked != nil {
+			h.Registrar.See(*row, false)
 		}
 		if hb.Load != nil {
 			hb.Load.ClockOffset = model.Duration(hb.Offset)

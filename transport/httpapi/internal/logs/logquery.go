@@ -38,9 +38,6 @@ type logQuery struct {
 	pattern pattern
 }
 
-// scans reports whether the output must be scanned for lines.
-func (l *logQuery) scans() bool { return l.selection != selection{} || l.pattern.Text != "" }
-
 // logStreams are the streams of an attempt, in the order in which they are shown.
 var logStreams = [2]string{StreamStdout, StreamStderr}
 
