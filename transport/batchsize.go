@@ -2,18 +2,18 @@ package transport
 
 import "time"
 
-// crowdFor is how long callers that were there together are expected to come back.
+// crowdFor is how long a Crowd remembers a peak in the number of waiting callers.
 const crowdFor = 50 * time.Millisecond
 
-// Crowd remembers how many callers have lately waited at one time. A caller that sends request after request is
-// back soon after its answer. So a batch that waits for that many is as large as it can get, and one that has them
-// need wait no longer. The zero value is usable; it is not safe for concurrent use.
+// Crowd tracks the recent peak number of concurrent callers, which is the best size for a batch. A busy caller sends
+// its next request soon after each response, so a batch can expect that many requests and gains nothing by waiting for
+// more. The zero value is ready to use. A Crowd is not safe for concurrent use.
 type Crowd struct {
 	size int
 	at   time.Time
 }
 
-// Note takes how many callers are waiting now.
+// Note records the number of callers that are waiting now.
 func (c *Crowd) Note(waiting int) {
 	if waiting >= c.Size() {
 		c.size, c.at = waiting, time.Now()

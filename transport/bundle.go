@@ -14,24 +14,24 @@ import (
 	"time"
 )
 
-// BundlePath takes several forwarded requests in one: see [BundleServer].
+// BundlePath is the endpoint that accepts several forwarded requests in one HTTP request. See [BundleServer].
 const BundlePath = "/v1/internal/bundle"
 
 const (
-	// Bounds of a bundle, and of the body of a request that may be in one.
+	// These constants limit the number of requests in a bundle, its size, and the body size of each request.
 	maxBundled     = 128
 	maxBundleBytes = 1 << 20
 	maxBundledBody = 64 << 10
-	// bundleDelay is how long a bundle waits for more requests while they crowd.
+	// bundleDelay is the longest time that a bundle waits for more requests.
 	bundleDelay = 2 * time.Millisecond
 )
 
-// errUnbundled means that the node has refused a bundle, and has done nothing of what was in it.
+// errUnbundled means that the receiving node refused a bundle and served none of its requests.
 var errUnbundled = errors.New("the bundle was refused")
 
-// Bundled returns a handler that forwards as f does, but sends small requests together that come at about the same
-// time: an exchange by HTTP costs both nodes more than most changes do. Each answer comes back when it is ready, and in
-// one piece. So this is for POST and PUT with short answers.
+// Bundled returns a handler that forwards requests like f, but combines small, concurrent requests into bundles,
+// because an HTTP exchange costs both nodes more than most writes do. Each response is returned as soon as it is
+// complete and is not streamed, so use the handler only for POST and PUT requests with short responses.
 func (f *Forwarder) Bundled() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.ContentLength < 0 || r.ContentLength > maxBundledBody {
@@ -52,17 +52,17 @@ func (f *Forwarder) Bundled() http.Handler {
 	})
 }
 
-// attemptBundled passes a request on in a bundle. The error is what went wrong before the answer began.
+// attemptBundled forwards a request in a bundle. It returns an error only if no response has been written.
 func (f *Forwarder) attemptBundled(w http.ResponseWriter, r *http.Request, t *try, body []byte) error {
 	out, target := *r, *r.URL
 	out.URL, out.Header = &target, r.Header.Clone()
-	for _, name := range []string{"Forwarded", "X-Forwarded-For"} { // as the proxy does
+	for _, name := range []string{"Forwarded", "X-Forwarded-For"} { // httputil.ReverseProxy also removes these
 		out.Header.Del(name)
 	}
 	f.redirect(&httputil.ProxyRequest{In: r, Out: &out}, t)
 	request := message{head: []string{r.Method, r.URL.RequestURI(), r.Host}, header: out.Header, body: body}
 	b, answered := f.bundles.add(f, route{target.Scheme, t.addr}, request.encode(nil))
-	t.started.Store(true) // even if this request is cancelled, it may go out with the others
+	t.started.Store(true) // the bundle may be sent even if this request is cancelled
 	var answer *message
 	select {
 	case answer = <-answered:
@@ -83,11 +83,11 @@ func (f *Forwarder) attemptBundled(w http.ResponseWriter, r *http.Request, t *tr
 	return passBack(w, answer)
 }
 
-// passBack writes an answer from a bundle.
+// passBack writes a response from a bundle to the client.
 func passBack(w http.ResponseWriter, answer *message) error {
 	status, err := strconv.Atoi(answer.head[1])
 	if err != nil || status < http.StatusOK || status > 999 {
-		return errors.New("the answer was broken off")
+		return errors.New("the other node aborted its response")
 	}
 	if status == http.StatusMisdirectedRequest {
 		return ErrMisdirected
@@ -97,38 +97,38 @@ func passBack(w http.ResponseWriter, answer *message) error {
 		h[name] = append(h[name], values...)
 	}
 	w.WriteHeader(status)
-	_, _ = w.Write(answer.body) // the client is gone if this fails
+	_, _ = w.Write(answer.body) // a failure means that the client has disconnected
 	return nil
 }
 
-// route is the way to a node: the scheme of URLs, and its IdentifiedAddr.
+// route is the destination of a bundle: a URL scheme and a node's IdentifiedAddr.
 type route struct{ scheme, addr string }
 
-// bundle is requests that travel together.
+// bundle is a group of requests that are forwarded in one HTTP request.
 type bundle struct {
 	to     route
 	cancel context.CancelFunc
-	full   chan struct{} // closed when it need not wait for more
+	full   chan struct{} // closed when the bundle accepts no more requests
 	delivery
-	// err is why answers are missing. It is set before their channels are closed.
+	// err explains why responses are missing. It is set before the channels in answers are closed.
 	err error
 
-	// The bundler's lock guards these; the first two do not change once the bundle is on its way.
+	// bundler.mu guards the following fields. No request is added after the bundle has been sent.
 	requests []byte
-	answers  []chan *message // of one each
-	callers  int             // that still wait
+	answers  []chan *message // one channel of capacity 1 for each request
+	callers  int             // the number of callers that are still waiting
 }
 
-// bundler fills a Forwarder's bundles, one at a time.
+// bundler collects a Forwarder's requests into bundles. Only one bundle accepts requests at a time.
 type bundler struct {
 	mu      sync.Mutex
-	open    *bundle // takes requests; nil: none does
-	waiting int     // callers, of all bundles
+	open    *bundle // the bundle that accepts requests, or nil
+	waiting int     // the number of waiting callers in all bundles
 	crowd   Crowd
 }
 
-// add puts a request into a bundle, and returns the channel of its answer; leave must follow. A bundle
-// leaves when all the callers of late are waiting, so a lone one loses no time.
+// add puts a request into a bundle and returns the channel for its response. The caller must call leave afterwards.
+// The bundle is sent as soon as the expected number of callers are waiting, so a single caller is not delayed.
 func (s *bundler) add(f *Forwarder, to route, request []byte) (*bundle, <-chan *message) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -151,7 +151,7 @@ func (s *bundler) add(f *Forwarder, to route, request []byte) (*bundle, <-chan *
 	return b, answer
 }
 
-// sealLocked lets a bundle take no more requests.
+// sealLocked closes a bundle to further requests.
 func (s *bundler) sealLocked(b *bundle) {
 	if s.open == b {
 		s.open = nil
@@ -159,7 +159,7 @@ func (s *bundler) sealLocked(b *bundle) {
 	}
 }
 
-// leave notes that a caller waits no more. The last one ends the exchange.
+// leave records that a caller has stopped waiting. The bundle's HTTP request is cancelled when its last caller leaves.
 func (s *bundler) leave(b *bundle) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -170,7 +170,8 @@ func (s *bundler) leave(b *bundle) {
 	}
 }
 
-// deliver sends a bundle once it is full or has waited, and hands out the answers. It ends with the last caller.
+// deliver sends a bundle when it is full or bundleDelay has passed, and distributes the responses. It returns early if
+// all callers leave.
 func (f *Forwarder) deliver(ctx context.Context, b *bundle) {
 	s := &f.bundles
 	select {
@@ -201,7 +202,7 @@ func (f *Forwarder) exchange(ctx context.Context, b *bundle) error {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return errUnbundled // each request then gets the refusal that is meant for it, if any
+		return errUnbundled // the requests are then sent separately, and each gets its own response
 	}
 	in := bufio.NewReader(resp.Body)
 	for left := len(b.answers); left > 0; left-- {
@@ -211,10 +212,10 @@ func (f *Forwarder) exchange(ctx context.Context, b *bundle) error {
 		}
 		i, err := strconv.Atoi(answer.head[0])
 		if err != nil || i < 0 || i >= len(b.answers) || b.answers[i] == nil {
-			return fmt.Errorf("%w: an answer to request %.16q", errBadMessage, answer.head[0])
+			return fmt.Errorf("%w: unexpected response for request %.16q", errBadMessage, answer.head[0])
 		}
 		if left == 1 {
-			_, _ = in.Peek(1) // the end of the body frees the connection; the last caller would close it
+			_, _ = in.Peek(1) // reach EOF so that the connection is reused; cancelling would close it
 		}
 		b.answers[i] <- answer
 		b.answers[i] = nil

@@ -16,21 +16,21 @@ import (
 
 const (
 	maxBundledRequest = maxBundledBody + 2*maxHeaderBytes
-	// maxBundledAnswer is far above the answer for a run of the most tasks.
+	// maxBundledAnswer limits a response. It is far larger than the response for a run with the maximum number of tasks.
 	maxBundledAnswer = 64 << 20
-	// maxServedBundled bounds the requests of all bundles that are being served. Others are bounded by their connections.
+	// maxServedBundled limits the number of bundled requests in progress. The connection limit covers other requests.
 	maxServedBundled = 1024
 )
 
-// errBundlesBusy refuses a bundle. The node that has sent it then sends its requests one by one.
+// errBundlesBusy rejects a bundle. The sender then forwards the requests separately.
 var errBundlesBusy = errors.New("too many bundled requests are being served")
 
 // BundleServer serves bundles. The zero value is ready, and may be used concurrently.
 type BundleServer struct{ serving atomic.Int64 }
 
-// Serve answers a request for BundlePath. It gives each request of the bundle to next as if that had come by
-// itself over the same connection, so next checks each one's credential. They are served side by side, and a slow one
-// holds up no other. If there is an error, nothing was served and nothing written.
+// Serve handles a request for BundlePath. It passes each request in the bundle to next as if it had arrived separately
+// on the same connection, so next checks every credential. The requests are served concurrently, so a slow request
+// does not delay the others. If Serve returns an error, it has served no request and written no response.
 func (s *BundleServer) Serve(w http.ResponseWriter, r *http.Request, next http.Handler) error {
 	requests, err := unbundle(r)
 	if err != nil {
@@ -47,13 +47,13 @@ func (s *BundleServer) Serve(w http.ResponseWriter, r *http.Request, next http.H
 	w.Header().Set("Content-Type", "application/octet-stream")
 	for left := len(requests); left > 0; {
 		ready := [][]byte{<-answers}
-		runtime.Gosched() // one entry of the log answers many: a write costs more than to let them finish
+		runtime.Gosched() // one log entry completes many requests; let them finish and share a write
 		for len(answers) > 0 {
 			ready = append(ready, <-answers)
 		}
-		_, _ = w.Write(bytes.Join(ready, nil)) // the caller is gone if this fails, and the requests' context ends
+		_, _ = w.Write(bytes.Join(ready, nil)) // if the caller has disconnected, the requests' context is cancelled
 		if left -= len(ready); left > 0 {
-			_ = http.NewResponseController(w).Flush() // as above
+			_ = http.NewResponseController(w).Flush() // a failure also means that the caller has disconnected
 		}
 	}
 	return nil
@@ -78,13 +78,13 @@ func unbundle(outer *http.Request) (requests []*http.Request, err error) {
 		r.Body, r.ContentLength, r.TransferEncoding = io.NopCloser(bytes.NewReader(m.body)), int64(len(m.body)), nil
 		r.URL, err = url.ParseRequestURI(r.RequestURI)
 		if err != nil || r.URL.Path == BundlePath || r.Method != http.MethodPost && r.Method != http.MethodPut {
-			return nil, fmt.Errorf("%w: %.16q %.100q cannot be in one", errBadMessage, r.Method, r.RequestURI)
+			return nil, fmt.Errorf("%w: the request %.16q %.100q is not allowed in a bundle", errBadMessage, r.Method, r.RequestURI)
 		}
 		requests = append(requests, &r)
 	}
 }
 
-// serveBundled returns the encoded answer to a request. A panic breaks that one off, as under net/http.
+// serveBundled serves one request and returns the encoded response. As in net/http, a panic aborts only that response.
 func serveBundled(next http.Handler, r *http.Request, number int) (encoded []byte) {
 	growStack(number)
 	w := &bundledWriter{header: http.Header{}}
@@ -100,9 +100,9 @@ func serveBundled(next http.Handler, r *http.Request, number int) (encoded []byt
 	return nil
 }
 
-// growStack gives a new goroutine the stack that a handler needs, in one step and while there is next to nothing on it.
-// Otherwise it is doubled several times deep in the calls, and each time every frame is moved. Argument and result
-// keep the compiler from dropping the array.
+// growStack grows the stack of a new goroutine to the size that a handler needs, while the stack is nearly empty.
+// Otherwise the runtime would double it several times in deep calls, and copy every frame each time. The argument and
+// the result prevent the compiler from eliminating the array.
 //
 //go:noinline
 func growStack(i int) byte {
@@ -111,7 +111,7 @@ func growStack(i int) byte {
 	return room[0]
 }
 
-// bundledWriter keeps an answer.
+// bundledWriter is an http.ResponseWriter that buffers the response in memory.
 type bundledWriter struct {
 	status   int
 	header   http.Header
@@ -121,7 +121,7 @@ type bundledWriter struct {
 
 func (w *bundledWriter) Header() http.Header { return w.header }
 
-// SetWriteDeadline serves http.ResponseController: no write here waits.
+// SetWriteDeadline supports http.ResponseController. It does nothing, because writes never block.
 func (*bundledWriter) SetWriteDeadline(time.Time) error { return nil }
 
 func (w *bundledWriter) WriteHeader(status int) {
@@ -133,7 +133,7 @@ func (w *bundledWriter) WriteHeader(status int) {
 func (w *bundledWriter) Write(b []byte) (int, error) {
 	w.WriteHeader(http.StatusOK)
 	if w.overflow = w.overflow || len(w.body)+len(b) > maxBundledAnswer-maxHeaderBytes; w.overflow {
-		return 0, errors.New("the answer is too large for a bundle")
+		return 0, errors.New("the response is too large for a bundle")
 	}
 	w.body = append(w.body, b...)
 	return len(b), nil

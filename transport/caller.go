@@ -13,15 +13,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// CallerConfig describes a Caller. The zero value is usable.
+// CallerConfig configures a Caller. The zero value is valid.
 type CallerConfig struct {
-	// Link secures connections; nil: they are plain.
+	// Link secures connections with TLS. If it is nil, they are not encrypted.
 	Link *Link
-	// Dial replaces TCP.
+	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
-	// Cluster returns the cluster that the caller belongs to; nil or empty: none is said.
+	// Cluster returns the ID of the caller's cluster. If it is nil or returns "", requests name no cluster.
 	Cluster func() string
-	// MaxBodyBytes bounds both bodies. Default 16 MiB.
+	// MaxBodyBytes limits the size of request and response bodies. The default is 16 MiB.
 	MaxBodyBytes int64
 }
 
@@ -39,14 +39,14 @@ func NewCaller(cfg CallerConfig) *Caller {
 	t := newHTTPTransport(cfg.Link, cfg.Dial, 0)
 	return &Caller{cfg: cfg, transport: t, client: &http.Client{
 		Transport: t,
-		// A node never redirects another; following one would send a write twice.
+		// Nodes never redirect each other, and following a redirect would send a write twice.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
 
-// Call sends in as JSON to addr (an IdentifiedAddr, or "ip:port") and decodes the answer into out;
-// either may be nil. Path may carry a query. The only time limit is ctx. An
-// error wraps *APIError, ErrUnreachable, model.ErrUnknownFate or model.ErrTooLarge.
+// Call sends in as JSON to addr (an IdentifiedAddr or "ip:port") and decodes the response into out. Both in and out
+// may be nil, and path may include a query. Only ctx limits the duration. An error wraps *APIError, ErrUnreachable,
+// model.ErrUnknownFate or model.ErrTooLarge.
 func (c *Caller) Call(ctx context.Context, addr, method, path string, in, out any) error {
 	if err := c.call(ctx, addr, method, path, in, out); err != nil {
 		return fmt.Errorf("%s %s on %s: %w", method, path, addr, err)
@@ -68,7 +68,7 @@ func (c *Caller) call(ctx context.Context, addr, method, path string, in, out an
 	defer resp.Body.Close()
 	body, err := readBounded(resp.Body, c.cfg.MaxBodyBytes)
 	if err != nil {
-		return fmt.Errorf("%w: answer: %w", model.ErrUnknownFate, err)
+		return fmt.Errorf("%w: read the response: %w", model.ErrUnknownFate, err)
 	}
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return apiError(resp.StatusCode, body)
@@ -107,10 +107,10 @@ func (c *Caller) request(ctx context.Context, addr, method, path string, in any)
 	return req, nil
 }
 
-// Calls returns how many calls were made, those that failed included.
+// Calls returns the number of calls made, including failed calls.
 func (c *Caller) Calls() uint64 { return c.calls.Load() }
 
-// Close frees idle connections. Calls in flight go on.
+// Close closes idle connections. It does not interrupt calls in progress.
 func (c *Caller) Close() { c.transport.CloseIdleConnections() }
 
 func readBounded(r io.Reader, limit int64) ([]byte, error) {
@@ -124,8 +124,7 @@ func readBounded(r io.Reader, limit int64) ([]byte, error) {
 	return b, nil
 }
 
-// apiError decodes the error envelope. A body that is none, as a proxy in
-// between would send, is quoted.
+// apiError decodes the API's error envelope. For any other body, such as a proxy's error page, it quotes the beginning.
 func apiError(status int, body []byte) error {
 	var envelope struct {
 		Error struct {

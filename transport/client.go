@@ -19,11 +19,11 @@ const (
 	maxIdleConns        = 128
 )
 
-// DialFunc connects to an address as net.Dialer.DialContext does; nil means TCP.
-// A simulation gives its own network. A refusal must wrap ECONNREFUSED.
+// DialFunc connects to an address like net.Dialer.DialContext. A nil DialFunc uses TCP; simulations supply their own
+// network. The error for a refused connection must wrap ECONNREFUSED.
 type DialFunc func(ctx context.Context, network, addr string) (net.Conn, error)
 
-// or returns the function, or a TCP dialer with that time limit.
+// or returns f, or a TCP dialer with the given timeout if f is nil.
 func (f DialFunc) or(timeout time.Duration) DialFunc {
 	if f != nil {
 		return f
@@ -31,8 +31,8 @@ func (f DialFunc) or(timeout time.Duration) DialFunc {
 	return (&net.Dialer{Timeout: timeout, KeepAlive: 15 * time.Second}).DialContext
 }
 
-// newHTTPTransport returns a client side with limits. Answers may stream, so
-// nothing bounds their duration but the request's context.
+// newHTTPTransport returns an HTTP transport with connection limits. Responses may be streams, so only the request's
+// context limits their duration.
 func newHTTPTransport(link *Link, dial DialFunc, connsPerHost int) *http.Transport {
 	connsPerHost = cmp.Or(connsPerHost, defaultConnsPerHost)
 	return &http.Transport{
@@ -47,8 +47,8 @@ func newHTTPTransport(link *Link, dial DialFunc, connsPerHost int) *http.Transpo
 	}
 }
 
-// delivery notes whether a request got hold of a connection. Before that it
-// was surely not delivered; after that nobody knows.
+// delivery records whether a request has obtained a connection. Until then, the request has certainly not been
+// delivered. Afterwards, it may have been.
 type delivery struct{ started atomic.Bool }
 
 func (d *delivery) watch(ctx context.Context) context.Context {
@@ -57,7 +57,7 @@ func (d *delivery) watch(ctx context.Context) context.Context {
 	})
 }
 
-// fate returns the sentinel for a request that failed without an answer.
+// fate returns the sentinel error for a request that failed without a response.
 func (d *delivery) fate() error {
 	if d.started.Load() {
 		return model.ErrUnknownFate

@@ -5,23 +5,23 @@ import (
 	"sync"
 )
 
-// connLimit bounds connections.
+// connLimit is the maximum number of connections, in total and for each remote host.
 type connLimit struct{ all, perHost int }
 
-// memberLimit is that of the cluster's own hosts where others may make limit connections. At the HTTP
-// port's default it leaves one host 768, and a node makes at most 705: 64 calls, 128 for workers, 256 through each of its
-// two forwarders, and the watch of its peer. All programs of a machine count as its node, so no host
-// may come near to taking all.
+// memberLimit returns the connection limit for the cluster's own hosts, given the limit for other clients. With the
+// HTTP port's default, each host gets 768 connections. A node opens at most 705: 64 for calls, 128 for workers, 256
+// for each of its two forwarders, and one peer watch. Every program on a member's machine counts as that member, so
+// the limit for one host must stay well below the total.
 func memberLimit(limit int) connLimit {
 	return connLimit{all: 2 * limit, perHost: max(1, limit*3/4)}
 }
 
-// workerLimit is that of the workers that are connecting, where others may make limit connections. After an outage, all
-// workers connect at once. If they had to share the limit of other clients, each would evict one whose handshake or
-// registration was under way, and hardly any would finish.
+// workerLimit returns the limit for workers that are still connecting, given the limit for other clients. After an
+// outage, all workers connect at once. If they shared the limit of other clients, they would evict each other during
+// the handshake or the registration, and few would finish.
 func workerLimit(limit int) connLimit { return connLimit{all: 4 * limit, perHost: 2 * limit} }
 
-// connClass says against which limit a connection counts.
+// connClass selects the limit that a connection counts against.
 type connClass int
 
 const (
@@ -38,19 +38,18 @@ type hostClass struct {
 	class connClass
 }
 
-// connSet bounds connections, in all and by remote host, and closes what is
-// left of them at the end.
+// connSet limits the number of connections, in total and for each remote host, and closes them at shutdown.
 type connSet struct {
 	limits [connClasses]connLimit
-	// member reports whether a host is one of the cluster's: its connections have limits of their
-	// own, so that callers from elsewhere cannot keep them out.
+	// member reports whether a host belongs to the cluster. Members have a separate limit, so that other clients cannot
+	// lock them out.
 	member func(host string) bool
 
-	// evicts is set if a new connection may replace an expendable one; see victimFor.
+	// evicts is set if an existing connection may be closed to make room for a new one. See victimFor.
 	evicts bool
 
 	mu     sync.Mutex
-	uses   uint64 // the latest lastUsed
+	uses   uint64 // a counter that supplies the values of connUse.lastUsed
 	conns  map[net.Conn]*openConn
 	byHost map[hostClass]int
 	counts [connClasses]int
@@ -74,7 +73,7 @@ func newConnSet(strangers, members connLimit, member func(string) bool) *connSet
 	}
 }
 
-// add reports whether there is room for the connection.
+// add adds a connection to the set. It returns false if there is no room.
 func (s *connSet) add(c net.Conn) bool {
 	open := &openConn{hostClass: hostClass{host: remoteHost(c)}}
 	if s.member(open.host) {
@@ -122,7 +121,7 @@ func (s *connSet) addLocked(c net.Conn, open *openConn) bool {
 	return true
 }
 
-// secured notes that a connection speaks TLS.
+// secured records that a connection uses TLS.
 func (s *connSet) secured(c net.Conn) {
 	if counted, ok := c.(*countedConn); ok {
 		c = counted.Conn
@@ -167,7 +166,7 @@ func (s *connSet) closeAll() {
 	s.closeThose(func(*openConn) bool { return true })
 }
 
-// closePlain closes the connections that do not speak TLS.
+// closePlain closes the connections that do not use TLS.
 func (s *connSet) closePlain() {
 	s.closeThose(func(open *openConn) bool { return !open.secure })
 }
@@ -194,7 +193,7 @@ func remoteHost(c net.Conn) string {
 	return host
 }
 
-// countedConn leaves its set when it is closed.
+// countedConn is a connection that removes itself from its connSet when it is closed.
 type countedConn struct {
 	net.Conn
 	set  *connSet

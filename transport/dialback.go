@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// DialBackPath is where a node reports whether it can connect to the machine that asks.
+// DialBackPath is the endpoint at which a node tests whether it can connect back to the requesting machine.
 const DialBackPath = "/v1/internal/dial-back"
 
-// Bounds of a question. They keep it from being of use against others: a node connects to nothing
-// but the address that the question came from, which a TCP connection proves.
+// These constants limit dial-back requests. To prevent abuse against third parties, a node also connects only to the
+// source address of the request, which the TCP handshake has verified.
 const (
 	maxBackPorts  = 3 // HTTP, Raft, gossip
 	maxBackPacket = 64
@@ -22,46 +22,44 @@ const (
 	dialBackLimit = 3 * time.Second
 )
 
-// ErrDialBack: the question is not one that a node answers.
-var ErrDialBack = errors.New("no such ports can be tried")
+// ErrDialBack means that a dial-back request is invalid.
+var ErrDialBack = errors.New("invalid request to test ports")
 
-// DialBack is what a machine asks another node: can you connect to me?
+// DialBack asks a node to test whether it can connect to the requesting machine.
 type DialBack struct {
-	// Ports are TCP ports of the machine that asks.
+	// Ports are the TCP ports to test on the requesting machine.
 	Ports []int `json:"ports"`
-	// Packet is sent by UDP to PacketPort of that machine, which alone can say whether it arrived;
-	// empty: none is.
+	// Packet, if not empty, is sent by UDP to PacketPort. Only the requesting machine can tell whether it arrived.
 	PacketPort int    `json:"packet_port,omitempty"`
 	Packet     string `json:"packet,omitempty"`
 }
 
-// DialedBack is the answer.
+// DialedBack is the response to a DialBack request.
 type DialedBack struct {
-	// Node is the name of the node that has tried.
+	// Node is the name of the node that tested the ports.
 	Node string `json:"node"`
-	// Address is the IP that the question came from, and that was tried.
+	// Address is the source IP address of the request, whose ports were tested.
 	Address string `json:"address"`
-	// Busy: others ask at the same time, and nothing was tried.
+	// Busy means that no port was tested, because too many other requests were in progress.
 	Busy bool `json:"busy,omitempty"`
-	// Met says what each port has answered.
+	// Met holds the result for each port.
 	Met map[int]Reach `json:"met,omitempty"`
 	// Zones is the release of the time zone rules that the node uses.
 	Zones string `json:"zones,omitempty"`
 }
 
-// BackDialer answers. Its method may be called concurrently.
+// BackDialer serves DialBack requests. It is safe for concurrent use.
 type BackDialer struct {
 	dial  DialFunc
 	slots chan struct{}
 }
 
-// NewBackDialer returns one that connects by dial, or by TCP if that is nil.
+// NewBackDialer returns a BackDialer that connects with dial, or over TCP if dial is nil.
 func NewBackDialer(dial DialFunc) *BackDialer {
 	return &BackDialer{dial: dial, slots: make(chan struct{}, maxDialBacks)}
 }
 
-// Try connects to ports of the machine at the other end of a connection, whose address remote is.
-// The error wraps ErrDialBack.
+// Try tests the ports in q on the host of remote, which is the source address of the request. An error wraps ErrDialBack.
 func (b *BackDialer) Try(ctx context.Context, remote string, q DialBack) (DialedBack, error) {
 	host, _, err := net.SplitHostPort(remote)
 	if err != nil {
@@ -99,7 +97,7 @@ func (b *BackDialer) Try(ctx context.Context, remote string, q DialBack) (Dialed
 
 func (q *DialBack) check() error {
 	if len(q.Ports) > maxBackPorts || len(q.Packet) > maxBackPacket {
-		return fmt.Errorf("%w: %d ports and a packet of %d bytes, at most %d and %d are taken", ErrDialBack, len(q.Ports), len(q.Packet), maxBackPorts, maxBackPacket)
+		return fmt.Errorf("%w: it has %d ports and a packet of %d bytes, but the limits are %d and %d", ErrDialBack, len(q.Ports), len(q.Packet), maxBackPorts, maxBackPacket)
 	}
 	ports := q.Ports
 	if q.Packet != "" {
@@ -113,10 +111,10 @@ func (q *DialBack) check() error {
 	return nil
 }
 
-// packetTimes is how often a packet is sent: one may get lost on any network.
+// packetTimes is the number of copies of the UDP packet that are sent, because packets may be lost.
 const packetTimes = 3
 
-// sendPacket says nothing of errors: only the other side knows what has arrived.
+// sendPacket sends text to addr by UDP. It ignores errors, because only the receiver can tell whether a packet arrived.
 func sendPacket(ctx context.Context, addr, text string) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "udp", addr)
 	if err != nil {

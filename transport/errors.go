@@ -6,22 +6,20 @@ import (
 )
 
 var (
-	// ErrNoLeader means that no node to forward to was known in time.
+	// ErrNoLeader means that no leader became known before the forwarding timeout.
 	ErrNoLeader = errors.New("no leader is known")
-	// ErrUnreachable means that no connection to the node came about. The
-	// request was surely not delivered.
+	// ErrUnreachable means that no connection to the node was established, so the request was not delivered.
 	ErrUnreachable = errors.New("node is unreachable")
-	// ErrLoop means that nodes forwarded a request to each other without any of
-	// them answering it.
-	ErrLoop = errors.New("request was forwarded too often")
+	// ErrLoop means that nodes forwarded a request to each other too many times without serving it.
+	ErrLoop = errors.New("request was forwarded too many times")
 )
 
-// APIError is an error answer of another node.
+// APIError is an error response from another node.
 type APIError struct {
 	Status  int    // HTTP status
-	Code    string // the API's own code, empty if the body had none
+	Code    string // the API's error code, or empty if the body had none
 	Message string
-	Index   uint64 // raft index that the answer is based on, 0 if none
+	Index   uint64 // the Raft index on which the response is based, or 0
 }
 
 func (e *APIError) Error() string {

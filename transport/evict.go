@@ -22,7 +22,7 @@ type connUse struct {
 	lastUsed uint64
 }
 
-// requestUse is the part of one request in the use of its connection.
+// requestUse tracks whether one request currently protects its connection from eviction.
 type requestUse struct {
 	set     *connSet
 	conn    *openConn
@@ -41,7 +41,7 @@ func (s *connSet) withConn(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, connKey{}, s.conns[acceptedConn(c)])
 }
 
-// acceptedConn returns the connection that the listener accepted, by which a connSet knows it.
+// acceptedConn unwraps c and returns the connection that the listener accepted, which is its key in a connSet.
 func acceptedConn(c net.Conn) net.Conn {
 	if secure, ok := c.(*tls.Conn); ok {
 		c = secure.NetConn()
@@ -59,7 +59,7 @@ func acceptedConn(c net.Conn) net.Conn {
 func (s *connSet) trackRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		conn, _ := r.Context().Value(connKey{}).(*openConn)
-		if conn == nil { // it has just been closed
+		if conn == nil { // the connection has just been closed
 			next.ServeHTTP(w, r)
 			return
 		}

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// ForwardedHeader counts how often a request was forwarded.
+// ForwardedHeader holds the number of times that a request has been forwarded.
 const ForwardedHeader = "X-Rota-Forwarded"
 
 const (
@@ -26,22 +26,19 @@ const (
 	goneInterval       = time.Second
 )
 
-// ForwarderConfig describes a Forwarder. Resolve, OnError and Logger are
-// required.
+// ForwarderConfig configures a Forwarder. Resolve, OnError and Logger are required.
 type ForwarderConfig struct {
-	// Resolve names the node that a request goes to, by an IdentifiedAddr or an "ip:port";
-	// false means that none is known at the moment. It is asked again before each try.
+	// Resolve returns the destination of a request as an IdentifiedAddr or "ip:port", or false if none is known yet. It
+	// is called before each try.
 	Resolve func(*http.Request) (addr string, ok bool)
-	// OnError answers a request that could not be forwarded. Nothing was
-	// written before it is called. The error wraps ErrNoLeader, ErrUnreachable,
-	// model.ErrUnknownFate or ErrLoop.
+	// OnError responds to a request that could not be forwarded. No part of a response has been written when it is
+	// called. The error wraps ErrNoLeader, ErrUnreachable, model.ErrUnknownFate or ErrLoop.
 	OnError func(http.ResponseWriter, *http.Request, error)
-	// Gone reports whether the node of an IdentifiedAddr will not answer any more. It is asked each second while a
-	// request is there, which is given up if that holds twice in a row: a frozen process keeps its connections open.
-	// nil: none is.
+	// Gone reports whether a node has stopped responding. It is polled every second during a request, which is cancelled after
+	// two consecutive true results. This is needed because a frozen process keeps its connections open. It may be nil.
 	Gone func(node string) bool
-	// Lost reports whether that node is already known not to answer. The request then fails at once with
-	// ErrUnreachable. nil: none is.
+	// Lost reports whether a node is already known to be unresponsive. A request for such a node fails at once with
+	// ErrUnreachable. It may be nil.
 	Lost func(node string) bool
 	// Tenure returns a context that ends when Resolve names another node instead of the given one. A request whose
 	// response has not begun is then cancelled and sent to that node, if it is a read or was not delivered. It may be nil.
@@ -49,25 +46,22 @@ type ForwarderConfig struct {
 	// Responds reports whether a node whose tenure has ended still responds. If not, the writes that were delivered to it
 	// fail with model.ErrUnknownFate. It must limit its own duration, and is required if Tenure is set.
 	Responds func(ctx context.Context, node string) bool
-	// Wait is how long a request waits for a node that is known and can be
-	// reached. Default 5 s.
+	// Wait is how long a request waits for a known, reachable destination. The default is 5 s.
 	Wait time.Duration
-	// Link secures connections; nil: they are plain. Credentials are passed on over secured ones alone.
+	// Link secures connections with TLS, and may be nil. Credentials are forwarded only over TLS.
 	Link *Link
-	// Dial replaces TCP.
+	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
-	// Cluster returns the cluster that this node belongs to; nil or empty: none is said.
+	// Cluster returns the ID of this node's cluster. If it is nil or returns "", requests name no cluster.
 	Cluster func() string
 	Logger  *slog.Logger
-	// MaxConnsPerHost bounds the connections to one node, streams included;
-	// further requests wait. Default 256, so that people who follow logs do not
-	// hold up the writes.
+	// MaxConnsPerHost limits the connections to one node, including streams. Further requests wait. The default of 256 is
+	// high enough that clients who follow logs do not block writes.
 	MaxConnsPerHost int
 }
 
-// Forwarder is an http.Handler that passes requests to another node and
-// streams the answer. A request that may have arrived is never sent again
-// unless it is a read. Safe for concurrent use.
+// Forwarder is an http.Handler that forwards requests to another node and streams the responses back. It never repeats
+// a request that may have been delivered, unless the request is a read. It is safe for concurrent use.
 type Forwarder struct {
 	cfg       ForwarderConfig
 	transport *http.Transport
@@ -100,10 +94,10 @@ func NewForwarder(cfg ForwarderConfig) *Forwarder {
 	return f
 }
 
-// Tries returns how often a request was passed on, repetitions included.
+// Tries returns the number of forwarded requests, including retries.
 func (f *Forwarder) Tries() uint64 { return f.tries.Load() }
 
-// Close frees idle connections. Requests in flight go on.
+// Close closes idle connections. It does not interrupt requests in progress.
 func (f *Forwarder) Close() { f.transport.CloseIdleConnections() }
 
 // try is one attempt to forward a request.
@@ -112,14 +106,14 @@ type try struct {
 	hops int
 	delivery
 	err   error
-	spent bool // some of the body is gone
+	spent bool // part of the request body was consumed, so a retry is impossible
 	// decided is set by whichever comes first: the start of the response, or the cancellation for a replaced node.
 	decided atomic.Bool
 }
 
 type tryKey struct{}
 
-// fate returns the sentinel for a try that failed.
+// fate returns the sentinel error for a failed try.
 func (t *try) fate() error {
 	if errors.Is(t.err, ErrMisdirected) {
 		return ErrUnreachable
@@ -129,7 +123,7 @@ func (t *try) fate() error {
 
 func tryOf(r *http.Request) *try { return r.Context().Value(tryKey{}).(*try) }
 
-// redirect makes a request one for the node of a try.
+// redirect rewrites the outgoing request so that it goes to the node of t.
 func (f *Forwarder) redirect(p *httputil.ProxyRequest, t *try) {
 	node, host := splitAddr(t.addr)
 	to := &url.URL{Scheme: f.cfg.Link.scheme(), Host: host}
@@ -152,7 +146,7 @@ func (f *Forwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// forward calls attempt until the request is answered, or may not be tried again.
+// forward calls attempt until the request gets a response or may no longer be retried.
 func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func(*http.Request, *try)) {
 	hops, err := hopsOf(r)
 	if err != nil {
@@ -167,7 +161,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			f.cfg.OnError(w, r, err)
 			return
 		}
-		if addr == gone { // another try would only wait as long again
+		if addr == gone { // this node has already stopped responding once
 			f.cfg.OnError(w, r, last)
 			return
 		}
@@ -181,7 +175,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			return
 		}
 		last = fmt.Errorf("%w: %s: %w", t.fate(), addr, t.err)
-		// It can take the whole wait to find that out.
+		// Detecting an unresponsive or replaced node can use up the whole wait, so extend the deadline once.
 		if (errors.Is(t.err, errGone) || errors.Is(t.err, errReplaced)) && gone == "" {
 			deadline, gone = time.Now().Add(f.cfg.Wait), addr
 		}
@@ -192,10 +186,10 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 	}
 }
 
-// errGone ends a try whose node is gone.
-var errGone = errors.New("it has stopped answering")
+// errGone is the error of a try whose node has stopped responding.
+var errGone = errors.New("the node has stopped responding")
 
-// unlessGone makes a try with a request that ends when the try's node is gone.
+// unlessGone calls attempt, and cancels the request if the destination node stops responding.
 func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Request, *try)) {
 	if f.cfg.Gone == nil {
 		attempt(r, t)
@@ -204,7 +198,7 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
 	node, _ := splitAddr(t.addr)
-	// Nearly all tries end sooner, and need no goroutine.
+	// Start polling only after goneInterval. Nearly all tries finish earlier, and then need no goroutine.
 	defer time.AfterFunc(goneInterval, func() {
 		for before := false; ; {
 			gone := f.cfg.Gone(node)
@@ -225,11 +219,11 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	}
 }
 
-// errReplaced ends a try whose node has been replaced.
-var errReplaced = errors.New("another node has taken over")
+// errReplaced is the error of a try that was cancelled because another node became the destination.
+var errReplaced = errors.New("another node has become the leader")
 
-// unlessReplaced makes a try with a request that is cancelled when the tenure of the try's node ends. A write that may have
-// arrived cannot be repeated, so it keeps waiting if the node responds, as a leader does that has handed over.
+// unlessReplaced calls attempt, and cancels the request when the destination's tenure ends. A write that may have been
+// delivered cannot be repeated, so it keeps waiting if the node still responds, as it does after a leadership transfer.
 func (f *Forwarder) unlessReplaced(r *http.Request, t *try, attempt func(*http.Request, *try)) {
 	if f.cfg.Tenure == nil {
 		attempt(r, t)
@@ -254,7 +248,7 @@ func (f *Forwarder) unlessReplaced(r *http.Request, t *try, attempt func(*http.R
 	}
 }
 
-// attempt proxies once; t.err says what went wrong before the answer began.
+// attempt proxies the request once. It sets t.err if the request fails before the response begins.
 func (f *Forwarder) attempt(w http.ResponseWriter, r *http.Request, t *try, body io.ReadCloser) {
 	f.tries.Add(1)
 	ctx := t.watch(context.WithValue(r.Context(), tryKey{}, t))
@@ -265,8 +259,8 @@ func (f *Forwarder) attempt(w http.ResponseWriter, r *http.Request, t *try, body
 	f.proxy.ServeHTTP(w, out)
 }
 
-// again reports whether a failed try may be repeated: always if it was not
-// delivered and its body is intact, once if repeating it is harmless.
+// again reports whether a failed try may be repeated. If the body is intact, an undelivered request may always be
+// repeated, and a read that may have been delivered may be repeated once.
 func (f *Forwarder) again(r *http.Request, t *try, retries *int) bool {
 	if r.Context().Err() != nil || t.spent {
 		return false
@@ -280,7 +274,7 @@ func (f *Forwarder) again(r *http.Request, t *try, retries *int) bool {
 
 func isRead(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
 
-// resolve waits for an address until the deadline, then returns last.
+// resolve waits for the address of the destination. If the deadline passes first, it returns the error last.
 func (f *Forwarder) resolve(r *http.Request, deadline time.Time, last error) (string, error) {
 	for {
 		if addr, ok := f.cfg.Resolve(r); ok {
@@ -295,8 +289,7 @@ func (f *Forwarder) resolve(r *http.Request, deadline time.Time, last error) (st
 	}
 }
 
-// pause waits a moment and reports whether the client and the server are still
-// there.
+// pause sleeps for resolveInterval. It returns false if the request is cancelled or the server begins to shut down.
 func pause(ctx context.Context) bool {
 	select {
 	case <-time.After(resolveInterval):
@@ -317,13 +310,13 @@ func hopsOf(r *http.Request) (int, error) {
 		return 0, fmt.Errorf("%w: header %s is %q", ErrLoop, ForwardedHeader, v)
 	}
 	if n >= maxHops {
-		return 0, fmt.Errorf("%w: %d times; the nodes disagree about who leads", ErrLoop, n)
+		return 0, fmt.Errorf("%w: %d hops; the nodes disagree about which node is the leader", ErrLoop, n)
 	}
 	return n, nil
 }
 
-// replayBody survives the Close of a try that read nothing of it. The server
-// closes the body itself in the end.
+// replayBody is a request body that ignores Close, so that it can be reused after a try that did not read it. The HTTP
+// server closes the underlying body.
 type replayBody struct {
 	io.ReadCloser
 	touched atomic.Bool

@@ -14,44 +14,43 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Life is how far a node is known to have come: a data dir that says less is an older
-// copy.
+// Life describes how far a node is known to have progressed. A data directory with lower values is an outdated copy.
 type Life struct {
 	Node        string `json:"node"`
 	Incarnation uint64 `json:"incarnation,omitempty"`
-	// Process is another one for each process: two copies of a data dir count alike.
+	// Process is unique to each agent process. It distinguishes copies of a data directory, whose incarnations may be equal.
 	Process string `json:"process,omitempty"`
-	// Applied is a log index that the node had applied, and so had on its disk.
+	// Applied is a log index that the node has applied, and must therefore have on its disk.
 	Applied uint64 `json:"applied,omitempty"`
 }
 
-// Behind reports whether a life of the same node is an earlier one than what is known.
+// Behind reports whether l has a lower incarnation or applied index than known, which describes the same node.
 func (l Life) Behind(known Life) bool {
 	return l.Incarnation < known.Incarnation || l.Applied < known.Applied
 }
 
-// Greeting is the first thing that a node says on a raft connection. An address proves
-// nothing: it may have been given to another machine, or its disk may be a new one.
+// Greeting is the first message on a Raft connection, and identifies both nodes. An address is not enough for that,
+// because it may have been reassigned to another machine, or the machine's disk may have been replaced.
 type Greeting struct {
-	// Cluster is the caller's; empty as long as it has none that has a name.
+	// Cluster is the ID of the caller's cluster, or empty if the caller does not have one yet.
 	Cluster string `json:"cluster,omitempty"`
 	From    Life   `json:"from"`
-	// To is the node that is wanted, with the latest that the caller knows of it.
+	// To is the node that the caller wants to reach, with the latest progress that the caller has seen from it.
 	To Life `json:"to"`
 }
 
 var (
-	// ErrRefused: the node at the other end does not serve this one; its reason follows.
-	ErrRefused = errors.New("the node there refuses")
-	// ErrCopied: two nodes run on copies of one data dir.
+	// ErrRefused means that the remote node rejected this node's greeting. The wrapping error includes the reason.
+	ErrRefused = errors.New("the remote node rejected this node")
+	// ErrCopied means that two nodes run on copies of the same data directory.
 	ErrCopied = errors.New("a data dir was copied")
 	// ErrStaleGreeting means that the caller has made progress since it sent its greeting. The connection is closed
 	// without a response or a warning, and the caller connects again.
 	ErrStaleGreeting = errors.New("the greeting is out of date")
 )
 
-// Both sides of a greeting are a text behind its length, two bytes in big endian.
-// The answer begins with its kind.
+// The greeting and its response are each prefixed with a 16-bit big-endian length. The response begins with the text
+// of accepted, refused or copied.
 const (
 	maxGreeting = 1024
 	accepted    = "ok"
@@ -59,7 +58,7 @@ const (
 	copied      = "copied "
 )
 
-// greet says who calls, and returns an error unless the other side takes that.
+// greet sends the preface and the greeting. It returns an error unless the remote node accepts the greeting.
 func greet(conn net.Conn, g Greeting) error {
 	text, err := json.Marshal(g)
 	if err != nil {
@@ -82,7 +81,7 @@ func greet(conn net.Conn, g Greeting) error {
 	return nil
 }
 
-// answerGreeting reads a greeting, and tells the caller whether admit takes it.
+// answerGreeting reads a greeting, checks it with admit, and sends the result to the caller.
 func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 	text, err := readText(conn)
 	if err != nil {
@@ -97,8 +96,8 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 		return fmt.Errorf("%w: %w", refusal, io.EOF)
 	}
 	if refusal != nil && gaveUp(conn) {
-		// A greeting that has waited while this node was frozen is out of date, and looks like that of an old copy.
-		return fmt.Errorf("greeting: the caller has given up: %w", io.EOF)
+		// A greeting that was queued while this node was frozen is stale, and must not be mistaken for an old copy's.
+		return fmt.Errorf("greeting: the caller has closed the connection: %w", io.EOF)
 	}
 	answer := accepted
 	switch {
@@ -110,24 +109,25 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 	return errors.Join(refusal, writeText(conn, "", []byte(answer[:min(len(answer), maxGreeting)])))
 }
 
-// gaveUp reports whether a caller, which sends nothing before it has its answer, has closed the connection.
+// gaveUp reports whether the caller has closed the connection. Reading is safe, because a caller sends nothing more
+// until it receives the response to its greeting.
 func gaveUp(conn net.Conn) bool {
-	_ = conn.SetReadDeadline(time.Now().Add(200 * time.Millisecond)) // if it fails, so does the read
+	_ = conn.SetReadDeadline(time.Now().Add(200 * time.Millisecond)) // if this fails, the read also fails
 	_, err := conn.Read(make([]byte, 1))
 	return err != nil && hungUp(err)
 }
 
-// writeText sends a text in one piece, behind what comes before it.
+// writeText sends before, the length of text, and text in a single write.
 func writeText(conn net.Conn, before string, text []byte) error {
 	if len(text) > maxGreeting {
-		return fmt.Errorf("%w: a greeting of %d bytes, at most %d are taken", model.ErrTooLarge, len(text), maxGreeting)
+		return fmt.Errorf("%w: the greeting has %d bytes, but the limit is %d", model.ErrTooLarge, len(text), maxGreeting)
 	}
 	packet := binary.BigEndian.AppendUint16([]byte(before), uint16(len(text)))
 	_, err := conn.Write(append(packet, text...))
 	return err
 }
 
-// readText reads no byte beyond the text: what follows is raft's.
+// readText reads a length-prefixed text. It does not read ahead, because the following bytes belong to Raft.
 func readText(conn net.Conn) ([]byte, error) {
 	var size [2]byte
 	if _, err := io.ReadFull(conn, size[:]); err != nil {
@@ -135,7 +135,7 @@ func readText(conn net.Conn) ([]byte, error) {
 	}
 	n := binary.BigEndian.Uint16(size[:])
 	if n > maxGreeting {
-		return nil, fmt.Errorf("%w: a greeting of %d bytes, at most %d are taken", model.ErrTooLarge, n, maxGreeting)
+		return nil, fmt.Errorf("%w: the greeting has %d bytes, but the limit is %d", model.ErrTooLarge, n, maxGreeting)
 	}
 	text := make([]byte, n)
 	_, err := io.ReadFull(conn, text)

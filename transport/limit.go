@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// refusal is the answer to a connection too many, whatever it asks.
+// refusal is the HTTP response that is sent on every connection over the limit.
 const refusal = "HTTP/1.1 503 Service Unavailable\r\n" +
 	"Content-Type: application/json\r\n" +
 	"Retry-After: 1\r\n" +
@@ -23,13 +23,13 @@ const (
 	maxRefusalRead = 64 << 10
 )
 
-// limitListener refuses connections over the limit with an answer.
+// limitListener responds with status 503 to connections that exceed the limit.
 type limitListener struct {
 	net.Listener
 	set     *connSet
 	refuser *refuser
 	logger  *slog.Logger
-	refused Repeats // by host
+	refused Repeats // throttles the warnings for each host
 }
 
 func (l *limitListener) Accept() (net.Conn, error) {
@@ -48,8 +48,7 @@ func (l *limitListener) Accept() (net.Conn, error) {
 	}
 }
 
-// refuser answers refused connections, a few at a time; under a flood the rest
-// is just closed.
+// refuser sends the refusal response on at most maxRefusals connections at a time. It closes any others without one.
 type refuser struct {
 	slots chan struct{}
 	group sync.WaitGroup
@@ -76,16 +75,15 @@ func (r *refuser) refuse(c net.Conn) {
 
 func (r *refuser) wait() { r.group.Wait() }
 
-// answer writes the refusal once the client has begun to ask, since clients
-// drop an answer that comes unasked. Then it reads what else was sent: data
-// that is left unread turns a close into a reset, which overtakes the answer.
+// answer writes the refusal after the first byte of the request, because clients discard an unsolicited response. It
+// then drains the request, because closing a socket with unread data sends a reset, which may discard the response.
 func answer(c net.Conn) {
 	defer c.Close()
 	if err := c.SetDeadline(time.Now().Add(refusalTimeout)); err != nil {
 		return
 	}
 	first := make([]byte, 1)
-	if _, err := c.Read(first); err != nil || first[0] == tlsByte { // a text would be no answer to TLS
+	if _, err := c.Read(first); err != nil || first[0] == tlsByte { // a TLS client cannot read a plaintext response
 		return
 	}
 	if _, err := io.WriteString(c, refusal); err != nil {

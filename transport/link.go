@@ -15,32 +15,33 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// Link says how a node makes connections to others and takes theirs:
+// Link holds a node's TLS settings for incoming and outgoing connections. It is in one of three states:
 //
-//	open     no key: in plain, both ways
-//	keyed    takes TLS and plain, calls in plain; nothing changes for anybody
-//	secured  takes TLS and, until RefusePlain, plain; calls with TLS
+//	open     has no key; accepts and makes only plaintext connections
+//	keyed    accepts TLS and plaintext, but still makes plaintext connections
+//	secured  makes TLS connections; also accepts plaintext until RefusePlain is called
 //
-// It only ever goes forward. A nil Link is open. Safe for concurrent use.
+// A Link never returns to an earlier state. A nil Link is open. A Link is safe for concurrent use.
 type Link struct {
 	ring    *clusterkey.Ring
-	node    *tls.Config // answers nodes, and people with the key file
+	node    *tls.Config // the server configuration for nodes, and for users who have the key file
 	client  *tls.Config
 	people  atomic.Pointer[tls.Config]
 	workers atomic.Pointer[workerAccess]
-	own     *ownCertificate // nil without http_cert
+	own     *ownCertificate // nil unless http_cert is set
 	secured atomic.Bool
 	strict  atomic.Bool
 	settled atomic.Bool
-	// stranger is what was wrong with the key of the node that was called last; nil: nothing.
+	// stranger is the key mismatch that a recent outgoing handshake found. A successful handshake resets it to nil.
 	stranger atomic.Pointer[clusterkey.OtherKeyError]
-	// called gets a value when another node uses TLS, which only a secured one does.
+	// called is signaled when another node is found to use TLS, which shows that the cluster is secured.
 	called chan struct{}
 }
 
-// NewLink returns a keyed link. browser, if not nil, is presented to the clients that may be able to verify it.
+// NewLink returns a Link in the keyed state. If browser is not nil, that certificate is presented to the clients that
+// may be able to verify it.
 func NewLink(ring *clusterkey.Ring, browser *tls.Certificate) *Link {
-	// No HTTP/2: a stream of events takes a connection of its own, as in plain.
+	// HTTP/2 is not offered, so each event stream has its own connection, as it does without TLS.
 	l := &Link{ring: ring, node: ring.Server(protocol), client: ring.Client(protocol), called: make(chan struct{}, 1)}
 	if browser != nil {
 		l.own = newOwnCertificate(browser)
@@ -54,17 +55,17 @@ const (
 	tlsTimeout = 5 * time.Second
 )
 
-// Secure has the node call the others with TLS from now on.
+// Secure makes the node use TLS for all new connections to other nodes.
 func (l *Link) Secure() { l.secured.Store(true) }
 
-// RefusePlain has it take nothing else any more, besides questions after its health. Connections
-// that are open stay: see HTTPServer.ClosePlain and StreamLayer.ClosePlain.
+// RefusePlain makes the node reject plaintext, except for health checks. It does not close open connections; see
+// HTTPServer.ClosePlain and StreamLayer.ClosePlain.
 func (l *Link) RefusePlain() { l.strict.Store(true) }
 
-// Settle notes that the node is in a secured cluster, and not only ready for one.
+// Settle records that the node has become a member of a secured cluster, as opposed to only being ready to join one.
 func (l *Link) Settle() { l.settled.Store(true) }
 
-// Stranger returns what was wrong with the key of the node that was called last; nil: nothing.
+// Stranger returns the key mismatch that an outgoing handshake has found since the last successful one, or nil.
 func (l *Link) Stranger() *clusterkey.OtherKeyError {
 	if l == nil {
 		return nil
@@ -78,11 +79,11 @@ func (l *Link) Keyed() bool { return l != nil }
 // Secured reports whether the node calls others with TLS.
 func (l *Link) Secured() bool { return l != nil && l.secured.Load() }
 
-// RefusesPlain reports whether it takes nothing but TLS.
+// RefusesPlain reports whether the node accepts only TLS.
 func (l *Link) RefusesPlain() bool { return l != nil && l.strict.Load() }
 
-// Called returns a channel that gets a value when another node has been heard to use TLS: the
-// cluster is secured then, even if this node does not know it yet. It is nil for a nil Link.
+// Called returns a channel that is signaled when another node is found to use TLS. That shows that the cluster is
+// secured, even if this node has not learned so yet. For a nil Link, the channel is nil.
 func (l *Link) Called() <-chan struct{} {
 	if l == nil {
 		return nil
@@ -94,15 +95,14 @@ func (l *Link) noteCall() {
 	tick.Wake(l.called)
 }
 
-// ShowPeople sets the key that people's connections see. Until then it is that of the nodes.
-// Workers see the same key.
+// ShowPeople sets the key that the server presents to users and workers. Until it is called, users see the nodes' key.
 func (l *Link) ShowPeople(key *clusterkey.PublicKey) {
 	l.people.Store(key.Server(protocol))
 	l.workers.Store(&workerAccess{pin: key.Pin(), config: key.ForWorkers()})
 }
 
-// server answers by the name and the protocol that are asked for. workers is nil if workers are not served. Otherwise
-// set holds the connections.
+// server returns a TLS configuration that selects a certificate by the client's server name and protocols. workers is
+// nil if the server does not serve workers. Otherwise, their connections are moved to the worker limit of set.
 func (l *Link) server(workers WorkerHandler, set *connSet) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12,
@@ -124,7 +124,7 @@ func (l *Link) server(workers WorkerHandler, set *connSet) *tls.Config {
 	}
 }
 
-// dialTLS returns a function that connects as next does and then secures the connection.
+// dialTLS returns a DialFunc that connects with next and then performs the TLS handshake.
 func (l *Link) dialTLS(next DialFunc) DialFunc {
 	if l == nil {
 		return nil
@@ -149,7 +149,7 @@ func (l *Link) dialTLS(next DialFunc) DialFunc {
 	}
 }
 
-// explain says what a failed handshake with a node means.
+// explain adds the likely cause and its remedy to the error of a failed handshake with a node.
 func (l *Link) explain(addr string, err error) error {
 	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
 		return fmt.Errorf("%s does not use TLS: copy the key file there and reload its agent: %w", addr, err)
@@ -160,8 +160,8 @@ func (l *Link) explain(addr string, err error) error {
 	return fmt.Errorf("securing the connection to %s: %w", addr, err)
 }
 
-// scheme returns that of URLs for calls to other nodes. Connections of both kinds never mix: a
-// transport keeps them apart by it.
+// scheme returns the URL scheme for calls to other nodes. An http.Transport pools connections by scheme, so it never
+// reuses a plaintext connection for an https request.
 func (l *Link) scheme() string {
 	if l.Secured() {
 		return "https"
@@ -169,12 +169,12 @@ func (l *Link) scheme() string {
 	return "http"
 }
 
-// ErrPlain means that a request came without TLS to a node that takes nothing else.
+// ErrPlain means that a plaintext request reached a node that requires TLS.
 var ErrPlain = errors.New("this cluster is secured, and the request came without TLS")
 
-// OnlyTLS passes on what a node may answer over the connection that it came by. Once plain requests
-// are refused, refuse gets an error that wraps ErrPlain for them; questions after a node's health
-// are let through, as load balancers ask them, and browsers are redirected to https.
+// OnlyTLS returns a handler that enforces TLS once RefusePlain has been called. It then redirects browsers to https,
+// and passes other plaintext requests to refuse with ErrPlain. Health checks always reach next, because load balancers
+// send them without TLS.
 func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), next http.Handler) http.Handler {
 	if l == nil {
 		return next
@@ -184,7 +184,7 @@ func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), n
 			next.ServeHTTP(w, r)
 			return
 		}
-		w.Header().Set("Connection", "close") // so that the next one comes with TLS
+		w.Header().Set("Connection", "close") // make the client reconnect, so that it can use TLS
 		if l.RefusesPlain() {
 			if !redirectToTLS(w, r) {
 				refuse(w, r, ErrPlain)
@@ -198,5 +198,5 @@ func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), n
 // Required reports whether a request needs a credential.
 func (l *Link) Required() bool { return l.RefusesPlain() }
 
-// IsAdmin reports whether a credential is made of one of the node's keys.
+// IsAdmin reports whether a credential is derived from one of the node's cluster keys.
 func (l *Link) IsAdmin(credential string) bool { return l != nil && l.ring.IsAdmin(credential) }

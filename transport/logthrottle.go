@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// Who is out of reach, or not let in, is so several times a second for as long as it lasts. One
-// line now and then says as much and leaves the log readable.
+// An unreachable or rejected peer causes the same error several times a second. Logging it once in each repeatWindow
+// keeps the log readable.
 const (
 	repeatWindow = 10 * time.Second
-	// maxRepeats bounds what is remembered; past it, it is emptied.
+	// maxRepeats limits the number of keys in a Repeats. When the limit is reached, all keys are forgotten.
 	maxRepeats = 256
 )
 
-// Repeats holds back lines of a log that say the same again. Safe for concurrent use.
+// Repeats suppresses repeated log lines. It is safe for concurrent use.
 type Repeats struct {
 	mu   sync.Mutex
 	seen map[string]*repeat
@@ -24,8 +24,7 @@ type repeat struct {
 	held int
 }
 
-// Pass reports whether a line of that key may be logged, and how many like it were held back
-// since the last one.
+// Pass reports whether a line with the given key may be logged, and how many such lines were suppressed since the last.
 func (r *Repeats) Pass(key string, now time.Time) (held int, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

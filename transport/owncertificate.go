@@ -19,7 +19,7 @@ func newOwnCertificate(c *tls.Certificate) *ownCertificate {
 		return own
 	}
 	own.leaf, _ = x509.ParseCertificate(c.Certificate[0])
-	if own.leaf != nil && len(own.leaf.DNSNames) == 0 { // OpenSSL then accepts the common name
+	if own.leaf != nil && len(own.leaf.DNSNames) == 0 { // OpenSSL falls back to the common name
 		own.leaf.DNSNames = []string{own.leaf.Subject.CommonName}
 	}
 	return own
@@ -28,7 +28,7 @@ func newOwnCertificate(c *tls.Certificate) *ownCertificate {
 // maySuit reports whether a client may be able to verify the certificate. All other clients get the cluster's.
 func (c *ownCertificate) maySuit(hello *tls.ClientHelloInfo) bool {
 	switch {
-	case c.leaf == nil, !slices.Contains(hello.SupportedVersions, tls.VersionTLS13): // the cluster's requires TLS 1.3
+	case c.leaf == nil, !slices.Contains(hello.SupportedVersions, tls.VersionTLS13): // the cluster's needs TLS 1.3
 		return true
 	case hello.ServerName != "":
 		return c.leaf.VerifyHostname(hello.ServerName) == nil

@@ -12,27 +12,26 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// What a node agrees on with one that asks why it cannot join.
+// A node reports its state to a Prober by negotiating one of these ALPN protocol names.
 const (
 	saysKeyed   = "rota-keyed"
 	saysSecured = "rota-secured"
-	// saysNew: with a key, and in no cluster yet.
+	// saysNew means that the node has a key, but has not joined a cluster yet.
 	saysNew = "rota-new"
 )
 
-// Prober finds out, over the gossip port, why a node does not let another one join. It implements
-// membership.Prober.
+// Prober uses a TLS handshake on the gossip port to find out why a node cannot join. It implements membership.Prober.
 type Prober struct {
-	// Link is this node's; nil if it has no key.
+	// Link is this node's Link, or nil if the node has no key.
 	Link *Link
-	// Dial replaces TCP.
+	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
 }
 
-// Answer reports whether this node's cluster is secured, and with which key.
+// Answer serves a probe. The handshake tells the caller whether this node's cluster is secured, and with which key.
 func (p Prober) Answer(conn net.Conn) {
 	if p.Link == nil {
-		return // it hangs up: there is no key here
+		return // closing the connection tells the caller that this node has no key
 	}
 	says := saysKeyed
 	switch {
@@ -41,16 +40,16 @@ func (p Prober) Answer(conn net.Conn) {
 	case p.Link.Secured():
 		says = saysNew
 	}
-	// A caller without the key has seen what it is to know when this fails.
+	// The handshake fails if the caller lacks the key, but by then the caller has the information that it needs.
 	_ = tls.Server(conn, p.Link.ring.Server(says)).Handshake()
 }
 
-// Ask returns why the node at addr does not let this one join, and what to do; nil if that has
-// nothing to do with keys. A node that is keyed learns here that its cluster is secured by now.
+// Ask returns an error that explains why this node cannot join through addr and what to do, or nil if the cause is
+// unrelated to keys. If this node is keyed and the remote cluster is already secured, Ask signals [Link.Called].
 func (p Prober) Ask(ctx context.Context, addr string) error {
 	conn, err := p.Dial.or(dialTimeout)(ctx, "tcp", addr)
 	if err != nil {
-		return nil //nolint:nilerr // nothing listens there: that is no matter of keys
+		return nil //nolint:nilerr // a failed connection is unrelated to keys
 	}
 	defer conn.Close()
 	config := &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true, ServerName: clusterkey.NodeName}
@@ -76,26 +75,26 @@ func (p Prober) Ask(ctx context.Context, addr string) error {
 	return nil
 }
 
-// Reach is what a try to connect to a port has met.
+// Reach is the result of trying to connect to a port.
 type Reach string
 
-// What can be met. Each has another cure.
+// The results are distinguished because each failure has a different remedy.
 const (
 	ReachOpen Reach = "open"
-	// ReachRefused: the machine answers, and nothing listens there.
+	// ReachRefused means that the machine responded, but nothing listens on the port.
 	ReachRefused Reach = "refused"
-	// ReachSilent: no answer in time, as from a machine that is off or behind a firewall.
+	// ReachSilent means that the connection timed out, for example because the machine is off or behind a firewall.
 	ReachSilent Reach = "silent"
-	// ReachNoRoute: a router, a firewall or this machine says that there is no way.
+	// ReachNoRoute means that a router, a firewall or this machine reported the host or its network as unreachable.
 	ReachNoRoute Reach = "no route"
-	// ReachUnresolved: the name has no address.
+	// ReachUnresolved means that the host name could not be resolved.
 	ReachUnresolved Reach = "unresolved"
-	// ReachFailed is everything else.
+	// ReachFailed covers all other errors.
 	ReachFailed Reach = "failed"
 )
 
-// TryPort connects to "host:port" and hangs up without a word. dial may be nil; the time limit is
-// ctx, or two seconds if that is less and dial is nil.
+// TryPort connects to addr ("host:port") and closes the connection without sending data. ctx limits the duration. If
+// dial is nil, TryPort uses TCP with an additional timeout of two seconds.
 func TryPort(ctx context.Context, dial DialFunc, addr string) Reach {
 	conn, err := dial.or(dialTimeout)(ctx, "tcp", addr)
 	if err == nil {

@@ -15,13 +15,11 @@ const (
 	clusterHeader   = "X-Rota-Cluster"
 )
 
-// ErrMisdirected means that another node than the one that was meant got the request, and did
-// nothing with it.
-var ErrMisdirected = errors.New("another node was meant")
+// ErrMisdirected means that a request reached a node other than its intended recipient, and was not processed.
+var ErrMisdirected = errors.New("the request reached the wrong node")
 
-// IdentifiedAddr names a node and the address ("ip:port") at which it is believed to be. All that
-// makes connections here takes it in place of a plain address; another node that is there now
-// refuses then.
+// IdentifiedAddr combines a node ID with the node's expected address ("ip:port"). The Caller, the Forwarder and the
+// StreamLayer accept it in place of a plain address. If another node now has the address, that node rejects the request.
 func IdentifiedAddr(node, addr string) string { return node + "@" + addr }
 
 // splitAddr returns the parts of an IdentifiedAddr; node is empty for a plain address.
@@ -32,7 +30,7 @@ func splitAddr(address string) (node, addr string) {
 	return "", address
 }
 
-// address tells the receiver of a request whom it is for. cluster may be nil.
+// address sets the headers that name the intended node and cluster of a request. cluster may be nil.
 func address(h http.Header, node string, cluster func() string) {
 	h.Del(recipientHeader)
 	h.Del(clusterHeader)
@@ -50,10 +48,10 @@ func FromNode(r *http.Request) bool {
 	return r.TLS != nil && len(r.TLS.PeerCertificates) > 0 && r.TLS.NegotiatedProtocol != clusterkey.WorkerProtocol
 }
 
-// OnlyFor passes on the requests that are for a node of a cluster, and those that do not say
-// whom they are for. Others go to refuse, with an error that wraps ErrMisdirected; the answer's
-// status must be 421. Once link refuses plain connections, only what other nodes say is heeded: anyone
-// else would learn from a refusal which node and cluster this is, before it has shown a credential.
+// OnlyFor returns a handler that passes a request to next unless its headers name another node or cluster. Such a
+// request goes to refuse with an error that wraps ErrMisdirected, and refuse must respond with status 421. Once link
+// requires TLS, only requests from nodes are checked, because the error would reveal the IDs of the node and the
+// cluster to unauthenticated clients.
 func OnlyFor(link *Link, node string, cluster func() string, refuse func(http.ResponseWriter, *http.Request, error), next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		to, of := r.Header.Get(recipientHeader), r.Header.Get(clusterHeader)

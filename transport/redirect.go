@@ -17,7 +17,7 @@ func redirectToTLS(w http.ResponseWriter, r *http.Request) bool {
 	}
 	host := r.Host
 	if _, _, err := net.SplitHostPort(host); err != nil {
-		host += ":80" // the same port serves both
+		host += ":80" // the same port serves HTTP and HTTPS
 	}
 	http.Redirect(w, r, "https://"+host+r.URL.RequestURI(), http.StatusTemporaryRedirect)
 	return true

@@ -22,35 +22,32 @@ const (
 	defaultIdleTimeout       = 120 * time.Second
 	defaultReadTimeout       = 2 * time.Minute
 	maxHeaderBytes           = 64 << 10
-	// spareFor is how long a stop waits for the first request of a connection. Clients open spare
-	// ones that they may never use, and net/http alone would wait five seconds for each.
+	// spareFor is how long Shutdown waits for the first request on a connection. Clients open spare connections that they
+	// may never use, and net/http would wait five seconds for those.
 	spareFor = 300 * time.Millisecond
 )
 
-// HTTPConfig describes an HTTPServer. Handler and Logger are required.
+// HTTPConfig configures an HTTPServer. Handler and Logger are required.
 type HTTPConfig struct {
 	Handler http.Handler
 	Logger  *slog.Logger
-	// Link reports whether TLS is taken beside plain connections; nil: it is not.
+	// Link, if not nil, makes the server accept TLS as well as plaintext connections.
 	Link *Link
 	// Workers serves the connections of workers, which requires Link. It may be nil.
 	Workers WorkerHandler
-	// MaxConns bounds connections. One more replaces an idle connection, or is answered with status 503 if there is
-	// none; see [MarkRequest]. Default 1024.
+	// MaxConns limits the number of connections. At the limit, a new connection replaces an idle one, or gets status 503
+	// if none is idle. See [MarkRequest]. The default is 1024.
 	MaxConns int
-	// Member reports whether a host is one of the cluster's: such ones have twice MaxConns for
-	// themselves, and each of them three quarters of MaxConns. nil: none is.
+	// Member reports whether a host belongs to the cluster. Members have a separate limit of twice MaxConns in total, and
+	// three quarters of MaxConns for each host. It may be nil.
 	Member func(host string) bool
-	// MaxConnsPerHost keeps one other host from taking them all. Default: half of
-	// MaxConns.
+	// MaxConnsPerHost limits the connections of each host that is not a member. The default is half of MaxConns.
 	MaxConnsPerHost int
 	// MaxBodyBytes bounds a request's body. Default 16 MiB.
 	MaxBodyBytes int64
-	// ReadHeaderTimeout (default 5 s) and IdleTimeout (default 120 s) free
-	// connections that say nothing.
+	// ReadHeaderTimeout (default 5 s) and IdleTimeout (default 120 s) close connections that send no request.
 	ReadHeaderTimeout, IdleTimeout time.Duration
-	// ReadTimeout bounds how long a whole request may take to arrive. Default 2 min. It ends with
-	// the request's body, so that an answer may take longer.
+	// ReadTimeout limits the time to read a request, including its body, but not the time to respond. The default is 2 min.
 	ReadTimeout time.Duration
 }
 
@@ -59,7 +56,7 @@ type HTTPServer struct {
 	server  *http.Server
 	cfg     HTTPConfig
 	set     *connSet
-	spare   sync.Map      // of net.Conn: those without a request so far
+	spare   sync.Map      // the set of net.Conn values that have not sent a request yet
 	closing chan struct{} // closed when Shutdown has closed the listener
 	cancel  context.CancelFunc
 	err     chan error
@@ -72,16 +69,15 @@ type HTTPServer struct {
 
 type closingKey struct{}
 
-// Closing returns a channel that is closed when the server of the request with
-// this context begins to stop. Handlers that stream without an end must watch
-// it beside ctx, or they hold Shutdown up until it cuts them off. It is nil for
-// a context that does not come from an HTTPServer.
+// Closing returns a channel that is closed when the HTTPServer that created ctx begins to shut down. Handlers of
+// endless streams must watch it in addition to ctx, or they delay Shutdown until its timeout. The channel is nil if
+// ctx does not come from an HTTPServer.
 func Closing(ctx context.Context) <-chan struct{} {
 	c, _ := ctx.Value(closingKey{}).(chan struct{})
 	return c
 }
 
-// NewHTTPServer returns a server that Start sets to work.
+// NewHTTPServer returns a server that does not accept connections until Start is called.
 func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
 	cfg.MaxConns = cmp.Or(cfg.MaxConns, defaultHTTPConns)
 	if cfg.MaxConnsPerHost == 0 {
@@ -115,14 +111,13 @@ func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
 	if cfg.Workers != nil {
 		s.server.TLSNextProto = map[string]func(*http.Server, *tls.Conn, http.Handler){clusterkey.WorkerProtocol: s.serveWorker}
 	}
-	// After the listener is closed, not before: a watcher whose stream ends
-	// comes back at once, and must then find nobody.
+	// Signal the shutdown only after the listener is closed. A peer reconnects as soon as its watch stream ends, and that
+	// connection must be refused.
 	s.server.RegisterOnShutdown(func() { close(s.closing) })
 	return s
 }
 
-// Start serves on ln until Shutdown, which closes it. Only the first call
-// counts.
+// Start serves on ln in the background until Shutdown closes it. Calls after the first have no effect.
 func (s *HTTPServer) Start(ln net.Listener) {
 	s.start.Do(func() {
 		ln = &limitListener{Listener: ln, set: s.set, refuser: s.refuser, logger: s.cfg.Logger}
@@ -140,28 +135,27 @@ func (s *HTTPServer) serve(ln net.Listener) {
 	}
 }
 
-// Err returns a channel with the error that ended serving, if it was not
-// Shutdown.
+// Err returns a channel that receives the error if the server stops for a reason other than Shutdown.
 func (s *HTTPServer) Err() <-chan error { return s.err }
 
-// ClosePlain ends the connections that do not speak TLS, with what is under way on them.
+// ClosePlain closes the connections that do not use TLS, which aborts their requests.
 func (s *HTTPServer) ClosePlain() { s.set.closePlain() }
 
-// Shutdown closes the listener, tells streams to end (see Closing) and waits
-// for the requests in flight. When ctx ends first it cuts them off and returns
-// the context's error. Later calls return what the first did.
+// Shutdown closes the listener, signals streams to end (see Closing) and waits for requests in progress. If ctx ends
+// first, it aborts them and returns the context's error. Later calls return the result of the first.
 func (s *HTTPServer) Shutdown(ctx context.Context) error {
 	s.stop.Do(func() {
 		spare := time.AfterFunc(spareFor, s.closeSpare)
 		s.stopErr = s.server.Shutdown(ctx)
 		spare.Stop()
 		if s.stopErr != nil {
-			s.set.closeAll() // first, because closing a TLS connection can wait for its peer
+			s.set.closeAll() // this comes first, because closing a TLS connection can block on its peer
 			s.server.Close()
 		}
-		// A handler that returned while its connection was open would send an empty or partial response as a success.
+		// Cancel the handlers only now. If a cancelled handler returned while its connection was open, the client would
+		// receive an empty or partial response as a success.
 		s.cancel()
-		s.start.Do(func() { close(s.done) }) // never started
+		s.start.Do(func() { close(s.done) }) // in case Start was never called
 		<-s.done
 		s.refuser.wait()
 	})
@@ -182,8 +176,7 @@ func (s *HTTPServer) closeSpare() {
 	}
 }
 
-// quietHandler lowers what net/http reports about single clients: a scanner
-// must not fill the log.
+// quietHandler logs net/http's TLS handshake errors at debug level, so that a port scanner cannot fill the log.
 type quietHandler struct{ slog.Handler }
 
 func (h quietHandler) Handle(ctx context.Context, r slog.Record) error {

@@ -11,10 +11,10 @@ import (
 	"time"
 )
 
-// tlsByte is the first one of every TLS connection, and of none of ours in plain.
+// tlsByte is the first byte of every TLS connection. None of rota's plaintext protocols begins with it.
 const tlsByte = 0x16
 
-// peekedConn gives back the byte that was read to see what speaks.
+// peekedConn is a connection that replays the first byte, which was read to detect the protocol.
 type peekedConn struct {
 	net.Conn
 	reader io.Reader
@@ -22,8 +22,8 @@ type peekedConn struct {
 
 func (c *peekedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
 
-// accepted waits for the first byte of a connection and returns what to serve: the connection, or
-// TLS over it, whose handshake is still to come. The caller sets the deadline.
+// accepted reads the first byte of conn to detect TLS, and returns the connection to serve. For TLS, the handshake has
+// not been performed yet. The caller must set a deadline on conn.
 func (l *Link) accepted(conn net.Conn, server *tls.Config) (served net.Conn, secure bool, err error) {
 	if l == nil {
 		return conn, false, nil
@@ -39,7 +39,7 @@ func (l *Link) accepted(conn net.Conn, server *tls.Config) (served net.Conn, sec
 	return tls.Server(peeked, server), true, nil
 }
 
-// acceptedNode is accepted for a port where only nodes call: the handshake is over when it returns.
+// acceptedNode is like accepted, but for a port that only nodes use. It also completes the TLS handshake.
 func (l *Link) acceptedNode(conn net.Conn) (served net.Conn, secure bool, err error) {
 	if l == nil {
 		return conn, false, nil
@@ -55,8 +55,8 @@ func (l *Link) acceptedNode(conn net.Conn) (served net.Conn, secure bool, err er
 	return served, true, nil
 }
 
-// sniffListener hands out connections as TLS or in plain, whichever their first byte says. Each
-// waits for that byte in a goroutine of its own, which ends with the listener.
+// sniffListener returns each accepted connection as TLS or plaintext, depending on its first byte. A separate
+// goroutine waits for that byte on each connection, and ends when the listener is closed.
 type sniffListener struct {
 	net.Listener
 	link    *Link
@@ -99,7 +99,7 @@ func (s *sniffListener) serve() {
 		conn, err := s.Listener.Accept()
 		if err != nil {
 			select {
-			case s.failed <- err: // net/http waits a moment and asks again, or ends
+			case s.failed <- err: // net/http either calls Accept again after a delay, or stops
 				continue
 			case <-s.ctx.Done():
 				return

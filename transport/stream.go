@@ -29,46 +29,43 @@ const (
 	maxAcceptDelay = time.Second
 )
 
-// StreamConfig describes a StreamLayer. Listener, Greet, Admit and Logger are required.
+// StreamConfig configures a StreamLayer. Listener, Greet, Admit and Logger are required.
 type StreamConfig struct {
-	// Listener is closed by the layer.
+	// Listener accepts the incoming connections. StreamLayer.Close closes it.
 	Listener net.Listener
-	// Advertise is the address that peers know this node by. Default: the
-	// listener's.
+	// Advertise is the address at which peers reach this node. The default is the listener's address.
 	Advertise net.Addr
-	// Link secures connections; nil: they are plain.
+	// Link secures connections with TLS. If it is nil, they are not encrypted.
 	Link *Link
-	// Dial replaces TCP.
+	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
 	// Greet returns the greeting that opens a connection to a node.
 	Greet func(node string) Greeting
 	// Admit returns an error if a caller must not be served.
 	Admit func(Greeting) error
-	// Refused hears of each call that ends with ErrRefused; nil: nobody does.
+	// Refused, if not nil, is called for each outgoing connection that fails with ErrRefused.
 	Refused func(error)
-	// MaxConns bounds accepted connections, those that have not yet sent the
-	// preface included; one host may make half of them. Default 512.
+	// MaxConns limits accepted connections, including those that have not sent the preface yet. One host may use half of
+	// the limit. The default is 512.
 	MaxConns int
-	// Member reports whether a host is one of the cluster's: such ones have places of their own, as
-	// those of an HTTPServer. nil: none is.
+	// Member reports whether a host belongs to the cluster. Members have a separate limit, as in HTTPConfig. It may be nil.
 	Member func(host string) bool
-	// PrefaceTimeout bounds TLS handshake, preface and greeting together. Default 10 s.
+	// PrefaceTimeout limits the total time for the TLS handshake, the preface and the greeting. The default is 10 s.
 	PrefaceTimeout time.Duration
 	Logger         *slog.Logger
 }
 
-// StreamLayer is raft's stream layer over TCP. Accept returns only connections
-// that have sent the preface, and whose greeting is taken. Unlike raft's own it closes accepted connections
-// on Close, so that a node which stopped falls silent at once. Safe for
-// concurrent use.
+// StreamLayer implements raft.StreamLayer over TCP. Accept returns only connections that have sent the preface and an
+// acceptable greeting. Unlike the Raft library's layer, it closes accepted connections in Close, so that a stopped
+// node stops responding at once. It is safe for concurrent use.
 type StreamLayer struct {
 	cfg   StreamConfig
 	set   *connSet
 	ready chan net.Conn
-	// refused holds back refusals, by host and kind.
+	// refused throttles the log lines about refused connections, by host and kind of error.
 	refused Repeats
 
-	ctx     context.Context // ends with Close
+	ctx     context.Context // cancelled by Close
 	cancel  context.CancelFunc
 	workers sync.WaitGroup
 	once    sync.Once
@@ -95,7 +92,7 @@ func NewStreamLayer(cfg StreamConfig) (*StreamLayer, error) {
 	return s, nil
 }
 
-// serve accepts until the listener is closed.
+// serve accepts connections until the listener is closed.
 func (s *StreamLayer) serve() {
 	defer s.workers.Done()
 	delay := minAcceptDelay
@@ -145,18 +142,18 @@ func (s *StreamLayer) greet(conn net.Conn) {
 	}
 }
 
-var errTooMany = errors.New("too many connections, from there or in all")
+var errTooMany = errors.New("too many connections, from that host or in total")
 
-// ownWords is how much of an error shows its kind. Behind that come the caller's port and what it has
-// sent, which may be new each time.
+// ownWords is the length of the prefix that identifies the kind of an error. The rest of the text may contain the
+// caller's port and data, which differ each time.
 const ownWords = len("no preface: ")
 
-// refuse ends a connection. The log gets one line per host and kind of reason, now and then.
+// refuse closes a connection and logs the reason, at most once in each repeatWindow for a host and kind of error.
 func (s *StreamLayer) refuse(conn net.Conn, err error) {
 	key := remoteHost(conn) + " " + err.Error()[:min(ownWords, len(err.Error()))]
 	if _, fresh := s.refused.Pass(key, time.Now()); fresh && s.ctx.Err() == nil {
 		level := slog.LevelWarn
-		if errors.Is(err, io.EOF) { // it has given up, or only looks whether the port is open, as "rota doctor" does
+		if errors.Is(err, io.EOF) { // the caller gave up, or only tested the port, as "rota doctor" does
 			level = slog.LevelDebug
 		}
 		s.cfg.Logger.Log(s.ctx, level, "raft connection refused: closing an incoming connection to the Raft port", "remote", conn.RemoteAddr(), "error", err)
@@ -164,7 +161,8 @@ func (s *StreamLayer) refuse(conn net.Conn, err error) {
 	conn.Close()
 }
 
-// readPreface returns the connection to use from here on, also on error.
+// readPreface performs the TLS handshake, if any, and checks the preface and the greeting. Even on error, it returns
+// the connection that replaces conn.
 func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	if err := conn.SetDeadline(time.Now().Add(s.cfg.PrefaceTimeout)); err != nil {
 		return conn, err
@@ -173,8 +171,7 @@ func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	if err != nil {
 		return conn, err
 	}
-	// One byte at a time would be kinder to no one: whatever is wrong is wrong
-	// within these few.
+	// The preface is short, so read all of it before checking it.
 	buf := make([]byte, len(preface))
 	if _, err := io.ReadFull(conn, buf); err != nil {
 		return conn, fmt.Errorf("no preface: %w", err)
@@ -185,7 +182,8 @@ func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	return conn, conn.SetDeadline(time.Time{})
 }
 
-// secure returns the connection to use from here on, also on error. Only nodes are taken.
+// secure performs the TLS handshake if the caller uses TLS, which requires a node's certificate. Even on error, it
+// returns the connection that replaces conn.
 func (s *StreamLayer) secure(conn net.Conn) (net.Conn, error) {
 	link := s.cfg.Link
 	served, secure, err := link.acceptedNode(conn)
@@ -207,7 +205,7 @@ func (s *StreamLayer) checkPreface(conn net.Conn, sent string) error {
 	case ungreetedPreface:
 		return errors.New("the caller runs version 0.1.0, which does not identify itself; stop it, and start it with the version of this server")
 	}
-	return fmt.Errorf("this is the raft port, and it does not begin with %q but with %q", preface, sent)
+	return fmt.Errorf("this is the raft port, which expects the preface %q, but the caller sent %q", preface, sent)
 }
 
 // Accept implements net.Listener.
@@ -223,10 +221,9 @@ func (s *StreamLayer) Accept() (net.Conn, error) {
 // Addr returns the address to advertise.
 func (s *StreamLayer) Addr() net.Addr { return s.cfg.Advertise }
 
-// Dial implements raft.StreamLayer. The timeout covers connecting, TLS, preface and
-// greeting. The error wraps ErrRefused if the node there is not the one that an
-// IdentifiedAddr names, or does not take this one. The layer's own address, without an
-// identity, is reached in memory.
+// Dial implements raft.StreamLayer. The timeout covers connecting, TLS, the preface and the greeting. The error wraps
+// ErrRefused if the remote node is not the one named in the IdentifiedAddr, or rejects this node. Dialing the layer's
+// own address without a node ID returns an in-memory connection.
 func (s *StreamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
@@ -241,7 +238,7 @@ func (s *StreamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (n
 	return conn, conn.SetDeadline(time.Time{})
 }
 
-// isOwn reports whether an address is the advertised one, however an IPv6 address is written.
+// isOwn reports whether addr is the advertised address. Different spellings of an IPv6 address are treated as equal.
 func (s *StreamLayer) isOwn(addr string) bool {
 	if parsed, err := netip.ParseAddrPort(addr); err == nil {
 		addr = netip.AddrPortFrom(parsed.Addr().Unmap(), parsed.Port()).String()
@@ -249,8 +246,8 @@ func (s *StreamLayer) isOwn(addr string) bool {
 	return addr == s.Addr().String()
 }
 
-// dialSelf connects raft to itself. Over the network that is refused: a caller with this node's
-// identity runs on a copy of its data dir.
+// dialSelf returns an in-memory connection to this node. A network connection would be refused, because a caller with
+// this node's ID is assumed to run on a copy of its data directory.
 func (s *StreamLayer) dialSelf(ctx context.Context) (net.Conn, error) {
 	caller, served := net.Pipe()
 	select {
@@ -299,5 +296,5 @@ func (s *StreamLayer) dial(ctx context.Context, addr string) (net.Conn, error) {
 	return connect(ctx, "tcp", addr)
 }
 
-// ClosePlain ends the connections that others have made without TLS. Raft makes new ones.
+// ClosePlain closes the incoming connections that do not use TLS. The peers' Raft transports then reconnect.
 func (s *StreamLayer) ClosePlain() { s.set.closePlain() }

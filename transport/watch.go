@@ -20,12 +20,12 @@ import (
 )
 
 const (
-	// WatchPath is where ServePeerWatch is to be mounted, for GET.
+	// WatchPath is the path at which the handler of ServePeerWatch must serve GET requests.
 	WatchPath = "/v1/internal/watch"
 	// IncarnationHeader carries the sender's incarnation, in both directions.
 	IncarnationHeader = "X-Rota-Incarnation"
-	// NodeHeader carries the name of the node that watches or answers, escaped as in a
-	// URL's path: what is not ASCII is read differently from program to program.
+	// NodeHeader carries the name of the watching or responding node. The name is escaped like a URL path, because
+	// programs disagree on how to decode non-ASCII header values.
 	NodeHeader = "X-Rota-Node"
 	// IdentityHeader carries the identity of the node that is watched.
 	IdentityHeader = "X-Rota-Node-Id"
@@ -41,20 +41,20 @@ const (
 	maxPeerLine       = 64
 )
 
-// PeerEventKind says what was seen of a peer.
+// PeerEventKind is the type of a PeerEvent.
 type PeerEventKind int
 
 const (
-	// PeerConnected: the connection stands, and the peer said its incarnation.
+	// PeerConnected means that the connection is established and the peer has sent its incarnation.
 	PeerConnected PeerEventKind = iota + 1
-	// PeerClosed: the connection ended. By itself it proves nothing: a reset
-	// may come from anywhere.
+	// PeerClosed means that the connection ended. This does not prove that the peer is dead, because any device on the
+	// path can reset a connection.
 	PeerClosed
-	// PeerRefused: the agent is gone. Its own host closed the connection in order, and then,
-	// at once, said that nobody listens there, or that another node does. Either without the
-	// other proves nothing: the address may have been given to another machine.
+	// PeerRefused means that the peer's agent is dead: its host closed the connection in an orderly way, and an immediate
+	// reconnection was refused or reached another node. Both observations are required, because the address may have been
+	// reassigned to another machine.
 	PeerRefused
-	// PeerHeard: the peer says how far it is.
+	// PeerHeard means that the peer has reported its applied log index.
 	PeerHeard
 )
 
@@ -74,59 +74,55 @@ func (k PeerEventKind) String() string {
 	}
 }
 
-// PeerEvent is something seen of a peer.
+// PeerEvent is an observation that WatchPeer has made about a peer.
 type PeerEvent struct {
 	Kind PeerEventKind
-	// At is when it was noticed, in nanoseconds of WatchConfig.Mono. For
-	// PeerRefused it is read after the refusal came back.
+	// At is the time of the observation according to WatchConfig.Mono. For PeerRefused, it is read after the refusal.
 	At int64
-	// Incarnation is the peer's, as it said last; 0 if it never did.
+	// Incarnation is the last incarnation that the peer reported, or 0 if it has reported none.
 	Incarnation uint64
-	// Process is the peer's Life.Process, as it said last; empty if it says none.
+	// Process is the last Life.Process that the peer reported, or empty if it has reported none.
 	Process string
 	// Applied is the log index that the peer had applied, for PeerHeard.
 	Applied uint64
-	// Err says why, for PeerClosed and PeerRefused.
+	// Err is the cause of a PeerClosed or PeerRefused event.
 	Err error
 }
 
-// Hello says who watches.
+// Hello identifies the watching node to the watched node.
 type Hello struct {
 	Node        string
 	Incarnation uint64
-	// Process is the watcher's Life.Process; empty if it says none.
+	// Process is the watcher's Life.Process, or empty if the watcher did not send it.
 	Process string
 }
 
-// WatchConfig describes a watch. Mono and Logger are required.
+// WatchConfig configures WatchPeer. Mono and Logger are required.
 type WatchConfig struct {
 	Hello Hello
-	// Peer is the identity that must answer; empty means any.
+	// Peer is the ID of the node that must respond. If it is empty, any node is accepted.
 	Peer string
-	// Refused hears of each try that the peer answers with ErrCopied; nil: nobody does.
+	// Refused, if not nil, is called with ErrCopied each time the peer rejects this node as a copy.
 	Refused func(error)
-	// Mono reads the clock that all instants are given in: nanoseconds that go
-	// on while the machine sleeps.
+	// Mono returns the time for events, in nanoseconds of a monotonic clock that keeps counting during a suspend.
 	Mono func() int64
-	// Link secures the connection; nil: it is plain.
+	// Link secures the connection with TLS. If it is nil, the connection is not encrypted.
 	Link   *Link
 	Logger *slog.Logger
-	// Silence is how long the peer may say nothing before the connection counts
-	// as closed. Default 6 s, three times what the other side sends.
+	// Silence is how long the peer may send nothing before the connection counts as closed. The default is 6 s, which is
+	// three times the peer's default interval.
 	Silence time.Duration
-	// Dial replaces TCP.
+	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
-	// DialTimeout bounds one try to connect. Default 2 s.
+	// DialTimeout limits each connection attempt. The default is 2 s.
 	DialTimeout time.Duration
-	// MinBackoff and MaxBackoff bound the pause between tries; the first try
-	// after a connection ended is immediate. Default 10 ms and 1 s. A refusal that comes
-	// later than MaxBackoff after the connection's end proves nothing.
+	// MinBackoff (default 10 ms) and MaxBackoff (default 1 s) bound the delay between connection attempts. The first attempt
+	// after a disconnection is immediate. Only a refusal within MaxBackoff of the disconnection causes PeerRefused.
 	MinBackoff, MaxBackoff time.Duration
 }
 
-// WatchPeer holds a connection to addr ("ip:port") and reports what becomes of
-// it, in order. The channel has to be read: a full one stops the watch. It is
-// closed when ctx has ended and the watch with it.
+// WatchPeer maintains a connection to addr ("ip:port") and reports its events in order. The caller must read the
+// channel, because the watch blocks while the channel is full. The channel is closed after ctx ends.
 func WatchPeer(ctx context.Context, addr string, cfg WatchConfig) <-chan PeerEvent {
 	cfg.Silence = cmp.Or(cfg.Silence, defaultSilence)
 	cfg.DialTimeout = cmp.Or(cfg.DialTimeout, dialTimeout)
@@ -146,8 +142,8 @@ type watch struct {
 
 	incarnation uint64
 	process     string
-	// closed is when the peer's host closed the last connection in order; zero if it did not,
-	// or if a refusal after it was reported.
+	// closed is when the peer's host closed the last connection in an orderly way. It is zero if the connection ended in
+	// another way, or if PeerRefused has already been reported.
 	closed time.Time
 }
 
@@ -190,7 +186,7 @@ func (w *watch) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		connected, err := w.hold(ctx)
 		if ctx.Err() != nil {
-			return // it ended because of us, which says nothing of the peer
+			return // the watch was cancelled locally, so the error says nothing about the peer
 		}
 		if connected {
 			backoff = w.cfg.MinBackoff
@@ -210,9 +206,8 @@ func (w *watch) run(ctx context.Context) {
 	}
 }
 
-// noteEnd tells an end that the peer's own kernel made from any other. Only it knows the place in
-// the stream at which an end counts: a machine that was given the address answers with a reset, or
-// with nothing.
+// noteEnd records whether the connection ended with an orderly close. Only the peer's kernel knows the TCP sequence
+// number that such a close requires. Another machine that has taken over the address sends a reset or nothing.
 func (w *watch) noteEnd(err error) {
 	w.closed = time.Time{}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -220,7 +215,7 @@ func (w *watch) noteEnd(err error) {
 	}
 }
 
-// provesDeath reports whether a failed try to connect shows that the agent is gone.
+// provesDeath reports whether a failed connection attempt proves that the peer's agent is dead.
 func (w *watch) provesDeath(err error) bool {
 	gone := errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, errStranger)
 	return gone && !w.closed.IsZero() && time.Since(w.closed) <= w.cfg.MaxBackoff
@@ -238,10 +233,10 @@ func (w *watch) send(ctx context.Context, e PeerEvent) {
 	}
 }
 
-// errStranger: another node answers at the peer's address.
-var errStranger = errors.New("another node answers")
+// errStranger means that a different node responded at the peer's address.
+var errStranger = errors.New("a different node responds at this address")
 
-// hold connects and stays until the connection ends.
+// hold connects to the peer and blocks until the connection ends.
 func (w *watch) hold(ctx context.Context) (connected bool, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, w.cfg.Link.scheme()+"://"+w.addr+WatchPath, nil)
 	if err != nil {
@@ -259,21 +254,21 @@ func (w *watch) hold(ctx context.Context) (connected bool, err error) {
 		w.cfg.Refused(fmt.Errorf("%w: node %s is already running elsewhere: empty this copy of its data directory before you start it", ErrCopied, w.cfg.Hello.Node))
 	}
 	if resp.StatusCode != http.StatusOK {
-		return false, fmt.Errorf("watch answered with HTTP status %d", resp.StatusCode)
+		return false, fmt.Errorf("the peer responded to the watch with HTTP status %d", resp.StatusCode)
 	}
 	if id := resp.Header.Get(IdentityHeader); w.cfg.Peer != "" && id != w.cfg.Peer {
-		return false, fmt.Errorf("%w: it says %q, the peer is %q", errStranger, id, w.cfg.Peer)
+		return false, fmt.Errorf("%w: its ID is %q, but %q was expected", errStranger, id, w.cfg.Peer)
 	}
 	incarnation, err := strconv.ParseUint(resp.Header.Get(IncarnationHeader), 10, 64)
 	if err != nil || incarnation == 0 {
-		return false, fmt.Errorf("watch answered without an incarnation")
+		return false, fmt.Errorf("the peer responded to the watch without an incarnation")
 	}
 	w.incarnation, w.process = incarnation, resp.Header.Get(processHeader)
 	w.emit(ctx, PeerConnected, nil)
 	return true, w.listen(ctx, resp.Body)
 }
 
-// listen reads what the peer says until the connection ends, and returns how.
+// listen emits a PeerHeard event for each index that the peer sends, and returns the error that ends the stream.
 func (w *watch) listen(ctx context.Context, body io.Reader) error {
 	lines := bufio.NewScanner(body)
 	lines.Buffer(nil, maxPeerLine)

@@ -15,30 +15,28 @@ const (
 	maxNodeName          = 256
 )
 
-// PeerWatchConfig describes the side that is watched.
+// PeerWatchConfig configures the handler that serves the watches of other nodes.
 type PeerWatchConfig struct {
-	// Identity is this node's.
+	// Identity is this node's ID.
 	Identity string
-	// Incarnation is this process's, and not 0.
+	// Incarnation is the incarnation of this agent process. It must not be 0.
 	Incarnation uint64
 	// Process is this process's Life.Process.
 	Process string
-	// Applied returns the log index that this node has applied; nil: it is not said.
+	// Applied returns the log index that this node has applied. If it is nil, the handler sends empty lines.
 	Applied func() uint64
-	// Copied reports whether a watcher runs on a copy of another node's data dir, which is refused;
-	// nil: none does.
+	// Copied reports whether a watcher runs on a copy of another node's data directory and must be refused. It may be nil.
 	Copied func(Hello) bool
-	// Interval is how often a line is sent. Default 2 s.
+	// Interval is the time between the lines that keep the stream alive. The default is 2 s.
 	Interval time.Duration
-	// OnHello, if given, is told of each watcher as it comes (open) and goes.
-	// It may be called concurrently and must not block.
+	// OnHello, if not nil, is called when a watcher connects (open is true) and when it disconnects. It may be called
+	// concurrently and must not block.
 	OnHello func(h Hello, open bool)
 }
 
-// ServePeerWatch returns the handler for WatchPath: it says its incarnation and
-// holds the connection until the watcher goes or the server stops. The answer
-// is never used for anything but its end, which the kernel sends when the
-// process dies.
+// ServePeerWatch returns the handler for WatchPath. The handler sends this node's incarnation and keeps the connection
+// open until the watcher disconnects or the server stops. If this process dies, the kernel closes the connection,
+// which notifies the watcher.
 func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 	cfg.Interval = cmp.Or(cfg.Interval, defaultWatchInterval)
 	if cfg.OnHello == nil {
@@ -65,12 +63,12 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 	})
 }
 
-// sendLines sends a line each interval until either side goes, or the original of a copy is back.
+// sendLines sends a line at each interval until the watcher disconnects or turns out to be a copy, or the server stops.
 func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello) {
 	interval := cfg.Interval
 	ctl := http.NewResponseController(w)
 	for !cfg.Copied(hello) {
-		// A watcher that reads nothing must not hold the handler.
+		// The deadline keeps a watcher that does not read from blocking the handler forever.
 		if err := ctl.SetWriteDeadline(time.Now().Add(3 * interval)); err != nil {
 			return
 		}
@@ -99,7 +97,7 @@ func helloOf(r *http.Request) Hello {
 	if plain, err := url.PathUnescape(name); err == nil {
 		name = plain
 	}
-	// A number that is no number is a watcher without one: it is for show only.
+	// An invalid incarnation is treated as 0, which means that the watcher did not send one.
 	incarnation, _ := strconv.ParseUint(r.Header.Get(IncarnationHeader), 10, 64)
 	return Hello{Node: name[:min(len(name), maxNodeName)], Incarnation: incarnation, Process: r.Header.Get(processHeader)}
 }

@@ -18,7 +18,7 @@ type WorkerHandler interface {
 	ForeignWorker(remote net.Addr)
 }
 
-// workerAccess is the key that workers see.
+// workerAccess holds the pin and the TLS configuration of the key that is presented to workers.
 type workerAccess struct {
 	pin    string
 	config *tls.Config

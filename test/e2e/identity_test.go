@@ -63,8 +63,8 @@ func TestWipedVoterIsNobody(t *testing.T) {
 	b.Wipe()
 	b.Start()
 	behind.Start()
-	logged(t, b, "another node was meant", "has its address been given to another machine")
-	logged(t, behind, "another node was meant")
+	logged(t, b, "the request reached the wrong node", "has its address been given to another machine")
+	logged(t, behind, "the request reached the wrong node")
 	if leader, err := behind.Client().Leader(t.Context()); err == nil {
 		t.Errorf("%s was elected without the write", leader.Name)
 	}
