@@ -12,60 +12,56 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// bootstrapPoll is how often RunBootstrap looks at hasState.
+// bootstrapPoll is the interval at which RunBootstrap calls hasState.
 const bootstrapPoll = 500 * time.Millisecond
 
-// bootstrapRemind is how often the log says that a node is still in no cluster.
+// bootstrapRemind is the interval between warnings that the node has not joined a cluster yet.
 const bootstrapRemind = time.Minute
 
 // BootstrapAction is what a node without Raft state should do.
 type BootstrapAction string
 
 const (
-	BootstrapWait  BootstrapAction = "wait"  // not enough is known yet
+	BootstrapWait  BootstrapAction = "wait"  // wait for more information about the other members
 	BootstrapFound BootstrapAction = "found" // call BootstrapCluster with the configuration
 	BootstrapJoin  BootstrapAction = "join"  // wait to be added by a leader
 )
 
-// BootstrapInput is all that the decision depends on.
+// BootstrapInput holds the inputs of DecideBootstrap.
 type BootstrapInput struct {
 	Self       Member
-	Members    []Member // with Self
+	Members    []Member // includes Self
 	HasState   bool     // this node has Raft state
 	SeedsTried bool     // every --join address has been tried once
 	Seeds      bool     // there are --join addresses
-	Refused    string   // why one of them does not let this node in; empty: none has said so
+	Refused    string   // why a --join address rejects this node, or empty
 	// MustJoin is [Config.MustJoin].
 	MustJoin string
 }
 
-// BootstrapDecision says what to do and why.
+// BootstrapDecision is the result of DecideBootstrap: an action and the reason for it.
 type BootstrapDecision struct {
 	Action BootstrapAction
 	Reason string
-	// Stuck: the node waits for ever, unless others join it or its settings change.
+	// Stuck means that the node will wait forever, unless other nodes join it or its settings change.
 	Stuck bool
 	// View is what the node must announce as its BootstrapView.
 	View string
-	// Configuration is set for BootstrapFound: the same on every founder.
+	// Configuration is the initial Raft configuration for BootstrapFound. All founders compute the same one.
 	Configuration raft.Configuration
 }
 
-// DecideBootstrap reports whether a node may found the cluster. It is a pure
-// function. The rule:
+// DecideBootstrap decides whether a node may create the cluster. It is a pure function with these rules:
 //
-//   - A node with state, or with --bootstrap-expect 0, never founds.
-//   - Nor does one that knows a member with state, alive or not, unless that
-//     member has just founded from this very agreement. So a wiped node waits
-//     for the cluster that it was in.
-//   - Otherwise it founds when at least N live members expect N, and all of
-//     them announce that they see the same set. The N lowest IDs become the
-//     voters; the others join. The announced view is what keeps nodes that see
-//     different sets from founding two clusters when more than N start at once.
-//   - A lone node that expects 1 founds at once, or, if it has others to join,
-//     after it has tried them.
+//   - A node that has Raft state, or has --bootstrap-expect 0, never creates a cluster.
+//   - Neither does a node that knows a live or dead member with state, unless that member has just created the cluster
+//     from the same view. A wiped node therefore waits for its former cluster.
+//   - Otherwise, the cluster is created when at least N live members expect N, and all of them announce the same view
+//     of that set. The N lowest IDs become voters, and the others join. Comparing views prevents two clusters from
+//     forming when more than N nodes start at once.
+//   - A single node that expects 1 creates the cluster as soon as it has tried its join addresses, if it has any.
 //
-// Live members that expect different numbers give [ErrBootstrapExpectMismatch].
+// If live members expect different numbers, the error is [ErrBootstrapExpectMismatch].
 func DecideBootstrap(in BootstrapInput) (BootstrapDecision, error) {
 	expect := in.Self.BootstrapExpect
 	switch {
@@ -81,18 +77,18 @@ func DecideBootstrap(in BootstrapInput) (BootstrapDecision, error) {
 			return BootstrapDecision{Action: BootstrapJoin, Reason: fmt.Sprintf("member %s (%s) is already part of a cluster", m.Name, m.Status)}, nil
 		}
 	}
-	if err != nil { // only now: beside a founded cluster the numbers no longer matter
+	if err != nil { // checked only now, because a mismatch is irrelevant once a cluster exists
 		return BootstrapDecision{Action: BootstrapWait, Reason: err.Error()}, err
 	}
 	return agree(in, candidates, view), nil
 }
 
-// joinOnly is the decision of a node that may not found a cluster.
+// joinOnly returns the decision for a node that may not create a cluster.
 func joinOnly(in BootstrapInput) BootstrapDecision {
 	d := BootstrapDecision{Action: BootstrapJoin}
 	switch {
 	case slices.ContainsFunc(in.Members, func(m Member) bool { return m.ID != in.Self.ID && m.Bootstrapped }):
-		d.Reason = "the leader has yet to add it"
+		d.Reason = "the leader has not added this node yet"
 	case in.MustJoin != "" && in.Refused == "":
 		d.Reason, d.Stuck = in.MustJoin, true
 	case len(in.Members) > 1:
@@ -110,7 +106,7 @@ func joinOnly(in BootstrapInput) BootstrapDecision {
 	return d
 }
 
-// agree decides once it is known that nobody has state.
+// agree returns the decision for a node that knows of no existing cluster.
 func agree(in BootstrapInput, candidates []Member, view string) BootstrapDecision {
 	expect := in.Self.BootstrapExpect
 	wait := func(view, format string, args ...any) BootstrapDecision {
@@ -131,7 +127,7 @@ func agree(in BootstrapInput, candidates []Member, view string) BootstrapDecisio
 	for i, a := range candidates {
 		for _, b := range candidates[:i] {
 			if samePlace(a, b) {
-				return wait("", "%s and %s claim one name (%q) or raft address (%s)", b.ID, a.ID, a.Name, a.RaftAddr)
+				return wait("", "%s and %s have the same name (%q) or Raft address (%s)", b.ID, a.ID, a.Name, a.RaftAddr)
 			}
 		}
 	}
@@ -150,8 +146,7 @@ func agree(in BootstrapInput, candidates []Member, view string) BootstrapDecisio
 	}
 }
 
-// bootstrapCandidates returns the live members that expect what this node does,
-// by ID.
+// bootstrapCandidates returns the live members that have the same BootstrapExpect as this node, sorted by ID.
 func bootstrapCandidates(in BootstrapInput) ([]Member, error) {
 	var candidates []Member
 	for _, m := range in.Members {
@@ -188,12 +183,10 @@ func votersOf(founders []Member) raft.Configuration {
 	return config
 }
 
-// RunBootstrap follows the member list until this node has Raft state, whether
-// it founded the cluster or a leader added it, and announces that it does. It
-// returns nil then, ctx's error when that ends first, or the error of found.
-// found is called at most once, with the configuration that every founder
-// agreed on; it should call raft's BootstrapCluster. hasState reports whether
-// the node has Raft state; it is polled. Call RunBootstrap once.
+// RunBootstrap watches the member list until this node has Raft state, because it created the cluster or a leader
+// added it. It then announces that through gossip and returns nil. It returns early if ctx ends or found fails. found
+// is called at most once, with the configuration on which all founders agreed, and should call Raft's
+// BootstrapCluster. hasState is polled, and reports whether the node has Raft state. Call RunBootstrap only once.
 func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found func(raft.Configuration) error) error {
 	ticker := time.NewTicker(bootstrapPoll)
 	defer ticker.Stop()
@@ -217,7 +210,7 @@ func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found f
 		}
 		if decision.Action == BootstrapFound {
 			if err := found(decision.Configuration); err != nil {
-				return fmt.Errorf("found the cluster: %w", err)
+				return fmt.Errorf("create the cluster: %w", err)
 			}
 		}
 		if decision.Action == BootstrapFound || hasState() {
@@ -237,8 +230,7 @@ func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found f
 	}
 }
 
-// Outside says what this node waits for, or needs, to be in a cluster; empty once it is in
-// one. Any goroutine may call it.
+// Outside returns the reason why this node is not in a cluster yet, or "" once it is. It is safe for concurrent use.
 func (g *Gossip) Outside() string {
 	if why := g.outside.Load(); why != nil {
 		return *why

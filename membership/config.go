@@ -12,65 +12,64 @@ import (
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
-// Config says how a node takes part in gossip.
+// Config configures a node's participation in gossip.
 type Config struct {
 	NodeID      string // UUID, from LoadIdentity
-	Name        string // unique in the cluster, for people
+	Name        string // the display name, unique in the cluster
 	Incarnation uint64 // from LoadIdentity
-	BindAddr    string // an IP; an unspecified one (0.0.0.0, ::) needs AdvertiseAddr
-	BindPort    int    // 0: any free port
-	// AdvertiseAddr and AdvertisePort are what peers use; default: where it listens.
+	BindAddr    string // an IP address; 0.0.0.0 and :: require AdvertiseAddr
+	BindPort    int    // 0 selects any free port
+	// AdvertiseAddr and AdvertisePort are the address that peers connect to. The default is the bound address.
 	AdvertiseAddr string
 	AdvertisePort int
 	Attributes    Attributes // HTTPAddr and RaftAddr are required
-	Join          []string   // what CheckJoin takes (default port: BindPort); itself may be among them
+	Join          []string   // see CheckJoin; the default port is BindPort; may include this node
 	// Servers returns the gossip addresses of the cluster's other servers, by their IDs. Those that gossip has not seen are
 	// contacted in addition to Join. It may be nil.
 	Servers func() map[string]string
-	// Resolver looks up the names in Join; nil: this machine's.
+	// Resolver looks up the names in Join. If it is nil, the system's resolver is used.
 	Resolver dnsname.Resolver
 	// MustJoin explains why BootstrapExpect is 0 although the node's settings have another value. It is usually empty.
 	MustJoin string
-	// Alone: the node is a cluster by itself.
+	// Alone means that this node is the only server of its cluster.
 	Alone bool
-	// OnMisplaced hears [ErrOtherCluster] if the members to join through belong to another
-	// cluster than this node. It must not block, nor call back.
+	// OnMisplaced is called with [ErrOtherCluster] if the members in Join belong to a different cluster than this node.
+	// It must not block or call methods of Gossip.
 	OnMisplaced func(error)
-	// Runs reports whether a node surely runs where it was last; it must not block. nil: that is
-	// not known, and a node that moves is followed more slowly.
+	// Runs reports whether a node is known to be running at its last address. It must not block. If it is nil, a change
+	// of a node's address takes longer to be accepted.
 	Runs func(id string) bool
 	// LastHeard returns the last time at which a node was known to be running, or the zero time; it must not block or
 	// call back. It distinguishes a newcomer that ran beside the owner of its name from a replacement, which gossip
 	// alone cannot do within the time that it takes to notice a failure. It may be nil.
 	LastHeard func(id string) time.Time
-	// Keys encrypt gossip, each of 32 bytes: the first is used, all are accepted. nil: it is open.
+	// Keys are the 32-byte encryption keys for gossip. The first encrypts, and all decrypt. nil disables encryption.
 	Keys [][]byte
-	// Prober explains why a member cannot be joined; nil: nothing does.
+	// Prober explains why this node cannot join through a member. It may be nil.
 	Prober Prober
-	// Transport replaces the real network; Start takes it over and Shutdown
-	// stops it, also when Start fails. BindAddr and BindPort are then what it
-	// answers to.
+	// Transport, if not nil, replaces the real network, and BindAddr and BindPort must then be its address. Start takes
+	// ownership of it: it is stopped by Shutdown, or by Start on failure.
 	Transport memberlist.Transport
 	Timing    Timing
 	Logger    *slog.Logger
-	// Library takes what memberlist itself logs; nil: nothing does.
+	// Library receives memberlist's own log output. If it is nil, that output is discarded.
 	Library hclog.Logger
 }
 
-// Timing holds the timeouts; zero fields take the values for a local network.
+// Timing holds the intervals and timeouts of gossip. Zero fields get defaults that suit a local network.
 type Timing struct {
 	ProbeInterval    time.Duration // one peer is probed each interval; default 1 s
 	ProbeTimeout     time.Duration // default 500 ms
-	SuspicionMult    int           // failed after about this many probe intervals; default 4
+	SuspicionMult    int           // probe intervals until a silent member counts as failed, roughly; default 4
 	GossipInterval   time.Duration // default 200 ms
-	PushPullInterval time.Duration // full exchange with a random peer; default 10 s
+	PushPullInterval time.Duration // time between full state exchanges with a random peer; default 10 s
 	TCPTimeout       time.Duration // default 3 s
 	JoinRetryMin     time.Duration // first wait after a failed join; default 500 ms
-	JoinRetryMax     time.Duration // longest wait; default 15 s
-	RejoinInterval   time.Duration // looks for lost members this often; default 5 s
-	NamesInterval    time.Duration // looks the names of Join up about this often while it sees others; default 1 min
-	ReclaimAfter     time.Duration // a failed node's ID may move to a new address; default 5 s
-	ForgetAfter      time.Duration // a gone member is listed this long; default 24 h
+	JoinRetryMax     time.Duration // longest wait after a failed join; default 15 s
+	RejoinInterval   time.Duration // time between attempts to contact lost members; default 5 s
+	NamesInterval    time.Duration // approximate time between DNS lookups of Join once joined; default 1 min
+	ReclaimAfter     time.Duration // time until a failed node's ID may use a new address; default 5 s
+	ForgetAfter      time.Duration // how long a failed or departed member stays listed; default 24 h
 }
 
 func (t Timing) withDefaults() Timing {
@@ -134,16 +133,15 @@ func (c Config) validate() error {
 	return nil
 }
 
-// memberlist returns memberlist's configuration. Its node name is the UUID: two
-// machines may then claim one name without memberlist dropping either, and the
-// rules about names stay ours.
+// memberlist returns the configuration for memberlist. It uses the node's UUID as memberlist's node name, so that
+// memberlist keeps both of two nodes with the same display name, and this package resolves the conflict.
 func (c Config) memberlist() (*memberlist.Config, error) {
 	t := c.Timing
 	mc := memberlist.DefaultLANConfig()
-	// A packet holds a few hundred bytes: to compress each took more processor time than all else of it.
+	// Packets have only a few hundred bytes, and compressing them cost more CPU time than all other processing.
 	mc.EnableCompression = false
 	mc.Name = c.NodeID
-	mc.Label = "rota" // a stray packet of another memberlist cluster is refused
+	mc.Label = "rota" // rejects stray packets from other programs that use memberlist
 	mc.ProtocolVersion = memberlist.ProtocolVersionMax
 	mc.BindAddr, mc.BindPort = c.BindAddr, c.BindPort
 	mc.AdvertiseAddr, mc.AdvertisePort = c.AdvertiseAddr, c.AdvertisePort

@@ -15,58 +15,54 @@ import (
 	"github.com/hashicorp/serf/coordinate"
 )
 
-// Network coordinates (Vivaldi): each node has a place in a space of eight
-// dimensions and a height, so that the distance of two places is about their
-// round trip. A node learns its own place from the pings that memberlist sends
-// anyway, and those of the others from the answers.
+// This file estimates round-trip times with Vivaldi network coordinates. Each node has a position (a place) that consists of
+// eight dimensions and a height, and the distance between two positions approximates their round-trip time. A node derives
+// its position from memberlist's regular pings, whose responses carry the positions of the other nodes.
 //
-// No such space holds round trips that break the triangle inequality, as 5, 50 and 120 ms
-// between three regions do. The distances are off then, and their order is not.
+// Coordinates cannot represent round-trip times that violate the triangle inequality, such as 5, 50 and 120 ms between
+// three regions. The estimates are then inaccurate, but their order is still correct.
 
 const (
-	// coordinateVersion is the first byte of the payload. Another layout takes
-	// another number; what a node cannot read it ignores.
+	// coordinateVersion is the first byte of the payload. A new layout needs a new version. Nodes ignore unknown versions.
 	coordinateVersion = 1
 	dimensions        = 8
-	// coordinateSize is the whole payload: the version, how many pings the place
-	// rests on (at most 255), the vector, and error, adjustment and height.
+	// coordinateSize is the size of the payload: the version, the ping count (at most 255), the vector, the error, the
+	// adjustment and the height.
 	coordinateSize = coordinateHead + 8*(dimensions+3)
 	coordinateHead = 2
-	// farthest bounds each part of a place, in seconds: what is farther is not on
-	// this planet.
+	// farthest is the limit for each component of a coordinate, in seconds. No real network produces larger values.
 	farthest = 10
-	// settled is how many pings a place must rest on to say something. Vivaldi's
-	// own error does not tell: it is relative, and stays high where one peer is a
-	// hundred times nearer than another.
+	// settled is the number of pings after which a coordinate is considered reliable. Vivaldi's error estimate cannot
+	// decide that, because it is relative and stays high if one peer is a hundred times closer than another.
 	settled = 8
-	// maxCoordinates bounds how many places are remembered.
+	// maxCoordinates is the number of stored coordinates above which those of forgotten members are deleted.
 	maxCoordinates = 1024
-	// directSamples is how many pings to a node RoundTrip looks at. It needs minDirectSamples.
+	// directSamples is the number of recent pings to a node that RoundTrip uses. It requires at least minDirectSamples.
 	directSamples    = 5
 	minDirectSamples = 3
 )
 
 var errBadCoordinate = errors.New("unusable coordinate")
 
-// coordinates measures. It is a memberlist.PingDelegate.
+// coordinates maintains the network coordinates of this node and its peers. It implements memberlist.PingDelegate.
 type coordinates struct {
 	client *coordinate.Client
 	self   string
 	log    *slog.Logger
-	// member reports whether a node is still remembered.
+	// member reports whether a node is still in the member table.
 	member func(id string) bool
 
 	mu    sync.Mutex
-	pings int // answers that this node's own place rests on
+	pings int // the number of pings from which this node's coordinate was computed
 	known map[string]place
 	// direct holds the latest round trips that this node has measured itself, the oldest first.
 	direct map[string][]time.Duration
-	// frozen holds, of each node that is gone, the round trips to the others as
-	// they were then: the places of those who go on move, its own does not.
+	// frozen holds the round-trip times from each failed or departed node to the others, as estimated when it went away.
+	// Later estimates would be wrong, because only the coordinates of live nodes keep moving.
 	frozen map[string]map[string]time.Duration
 }
 
-// place is where a node says it is.
+// place is the coordinate that a node reports, and the number of pings from which it was computed.
 type place struct {
 	*coordinate.Coordinate
 	pings int
@@ -87,18 +83,18 @@ func newCoordinates(self string, member func(id string) bool, logger *slog.Logge
 	}, nil
 }
 
-// AckPayload is part of memberlist.PingDelegate: what goes with each answer.
+// AckPayload implements memberlist.PingDelegate. It returns this node's coordinate, which is sent with each ping response.
 func (c *coordinates) AckPayload() []byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.own().encode()
 }
 
-// own needs the lock.
+// own returns this node's coordinate. The caller must hold c.mu.
 func (c *coordinates) own() place { return place{c.client.GetCoordinate(), c.pings} }
 
-// NotifyPingComplete is part of memberlist.PingDelegate. A place that makes no
-// sense is refused: it would pull this node's own out of the world.
+// NotifyPingComplete implements memberlist.PingDelegate. It ignores an implausible coordinate, which would otherwise
+// distort this node's own.
 func (c *coordinates) NotifyPingComplete(other *memberlist.Node, rtt time.Duration, payload []byte) {
 	said, err := decodeCoordinate(payload)
 	if err == nil {
@@ -144,7 +140,7 @@ func decodeCoordinate(b []byte) (place, error) {
 	for i, part := range parts(p) {
 		*part = math.Float64frombits(binary.BigEndian.Uint64(b[coordinateHead+8*i:]))
 		if math.IsNaN(*part) || math.Abs(*part) > farthest {
-			return place{}, fmt.Errorf("%w: a part of %g seconds", errBadCoordinate, *part)
+			return place{}, fmt.Errorf("%w: a component of %g seconds is out of range", errBadCoordinate, *part)
 		}
 	}
 	if p.Error < 0 || p.Height < 0 {
@@ -153,7 +149,7 @@ func decodeCoordinate(b []byte) (place, error) {
 	return place{p, int(b[1])}, nil
 }
 
-// parts are the numbers of a place in the order of the payload.
+// parts returns pointers to the components of a coordinate, in the order of the payload.
 func parts(p *coordinate.Coordinate) []*float64 {
 	list := make([]*float64, 0, dimensions+3)
 	for i := range p.Vec {
@@ -162,7 +158,7 @@ func parts(p *coordinate.Coordinate) []*float64 {
 	return append(list, &p.Error, &p.Adjustment, &p.Height)
 }
 
-// gone notes that a node does not answer any more.
+// gone freezes the round-trip estimates of a node that has stopped responding.
 func (c *coordinates) gone(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -179,7 +175,7 @@ func (c *coordinates) gone(id string) {
 	c.frozen[id] = trips
 }
 
-// back notes that a node answers again.
+// back unfreezes the estimates of a node that responds again.
 func (c *coordinates) back(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -203,11 +199,11 @@ func (g *Gossip) RoundTrip(id string) time.Duration {
 // moment. They may be read concurrently.
 type Distances struct {
 	places map[string]place
-	frozen map[string]map[string]time.Duration // its maps never change
+	frozen map[string]map[string]time.Duration // the inner maps are immutable
 }
 
-// Distances returns what this node knows. What is known of a node that does not
-// answer any more stays as it was, so that one still knows what is near it.
+// Distances returns the current estimates. Those of an unresponsive node keep their last values, so that callers can
+// still find the nodes that are close to it.
 func (g *Gossip) Distances() Distances {
 	c := g.coordinates
 	c.mu.Lock()
@@ -215,7 +211,7 @@ func (g *Gossip) Distances() Distances {
 	return c.distances()
 }
 
-// distances needs the lock.
+// distances returns the current estimates. The caller must hold c.mu.
 func (c *coordinates) distances() Distances {
 	places := maps.Clone(c.known)
 	places[c.self] = c.own()
@@ -223,8 +219,7 @@ func (c *coordinates) distances() Distances {
 	return Distances{places, maps.Clone(c.frozen)}
 }
 
-// RTT returns the estimated round trip between two nodes; known is false while one
-// of them has not been measured for long enough.
+// RTT returns the estimated round-trip time between two nodes. known is false until both coordinates are reliable.
 func (d Distances) RTT(a, b string) (rtt time.Duration, known bool) {
 	for _, pair := range [][2]string{{a, b}, {b, a}} {
 		if rtt, known := d.frozen[pair[0]][pair[1]]; known && a != b {

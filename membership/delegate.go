@@ -10,28 +10,27 @@ import (
 )
 
 const (
-	// clashLogInterval and maxClashes keep a copied data directory, or another cluster, from
-	// flooding the log: each announcement is a clash.
+	// clashLogInterval and maxClashes throttle the log lines about a copied data directory or a node of another cluster.
+	// Otherwise, each announcement of such a node would be logged.
 	clashLogInterval = time.Minute
 	maxClashes       = 128
 )
 
-// delegate is what memberlist calls. memberlist holds its own lock meanwhile,
-// so nothing here blocks or calls back into it.
+// delegate receives memberlist's callbacks. memberlist holds its lock during them, so they must not block or call it.
 type delegate struct {
 	table *table
 	log   *slog.Logger
 	id    string
 	// runs is Config.Runs.
 	runs func(id string) bool
-	// joined and gone hear, if they are set, of every node that comes or goes.
+	// joined and gone, if not nil, are called when a node joins and when it fails or leaves.
 	joined, gone func(id string)
 
 	mu      sync.Mutex
-	said    meta   // what this node announces
-	encoded []byte // said, as memberlist sends it
+	said    meta   // the metadata that this node announces
+	encoded []byte // the encoded form of said
 	clashes map[string]time.Time
-	moving  map[string]time.Time // since when a node has been at two addresses
+	moving  map[string]time.Time // when each node was first seen at two addresses
 
 	strangers strangers
 }
@@ -48,7 +47,7 @@ func newDelegate(t *table, logger *slog.Logger, id string, said meta) (*delegate
 	}, nil
 }
 
-// update changes what the node announces, or nothing if that cannot be encoded.
+// update changes the metadata that this node announces. If the result cannot be encoded, the metadata stays unchanged.
 func (d *delegate) update(change func(*meta)) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -59,18 +58,18 @@ func (d *delegate) update(change func(*meta)) error {
 		return err
 	}
 	d.said, d.encoded = next, encoded
-	d.table.expel(next.Cluster, time.Now()) // it may have met two clusters before it belonged to one
+	d.table.expel(next.Cluster, time.Now()) // before it joined a cluster, this node may have met members of others
 	return nil
 }
 
-// NodeMeta is part of memberlist.Delegate. encode has checked the limit.
+// NodeMeta implements memberlist.Delegate. It ignores the size limit, which meta.encode has already checked.
 func (d *delegate) NodeMeta(int) []byte {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.encoded
 }
 
-// NotifyAlive is part of memberlist.AliveDelegate: an error keeps the node out.
+// NotifyAlive implements memberlist.AliveDelegate. If it returns an error, memberlist ignores the node.
 func (d *delegate) NotifyAlive(n *memberlist.Node) error {
 	if !validID(n.Name) {
 		return fmt.Errorf("%w: node name %.64q is not a UUID", ErrMetaInvalid, n.Name)
@@ -85,7 +84,7 @@ func (d *delegate) NotifyAlive(n *memberlist.Node) error {
 	return nil
 }
 
-// NotifyJoin is part of memberlist.EventDelegate.
+// NotifyJoin implements memberlist.EventDelegate.
 func (d *delegate) NotifyJoin(n *memberlist.Node) {
 	d.record(n)
 	if d.joined != nil {
@@ -93,19 +92,19 @@ func (d *delegate) NotifyJoin(n *memberlist.Node) {
 	}
 }
 
-// NotifyUpdate is part of memberlist.EventDelegate.
+// NotifyUpdate implements memberlist.EventDelegate.
 func (d *delegate) NotifyUpdate(n *memberlist.Node) { d.record(n) }
 
 func (d *delegate) record(n *memberlist.Node) {
 	said, err := decodeMeta(n.Meta)
-	if err != nil { // NotifyAlive has refused it before
+	if err != nil { // not expected, because NotifyAlive rejects such a node
 		d.log.Warn("ignoring a node whose description of itself cannot be read; check that it runs a compatible version of rota", "peer", n.Name, "error", err)
 		return
 	}
 	d.table.alive(n, said, time.Now())
 }
 
-// NotifyLeave is part of memberlist.EventDelegate; it means failed or left.
+// NotifyLeave implements memberlist.EventDelegate. It is called when a node fails or leaves.
 func (d *delegate) NotifyLeave(n *memberlist.Node) {
 	d.table.gone(n.Name, time.Now())
 	if d.gone != nil {
@@ -113,16 +112,16 @@ func (d *delegate) NotifyLeave(n *memberlist.Node) {
 	}
 }
 
-// NotifyConflict is part of memberlist.ConflictDelegate: one ID at two addresses. memberlist goes
-// on to hold the first one for right until that has been dead for a while. Where it is gone, and the
-// other is a later start of the same node, this one takes the node's word at once.
+// NotifyConflict implements memberlist.ConflictDelegate. It is called when one ID appears at two addresses. memberlist
+// keeps the first address until it has been dead for a while. If the node no longer runs there, and the new
+// announcement is not from an older incarnation, the member table accepts the new address at once.
 func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 	m, known := d.table.get(other.Name)
 	said, err := decodeMeta(other.Meta)
 	switch {
 	case err != nil || !known:
 	case said.Incarnation < m.Incarnation:
-		return // old news of where it was
+		return // a stale announcement of a previous address
 	case d.runs != nil && !d.runs(other.Name):
 		if d.table.follow(other, said, time.Now()); m.Addr != other.Address() {
 			d.log.Info("a node has a new address", "name", said.Name, "id", other.Name, "from", m.Addr, "to", other.Address())
@@ -136,11 +135,11 @@ func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 		"id", existing.Name, "known", existing.Address(), "other", other.Address())
 }
 
-// movingFor is how long a node may be at two addresses for the others, since news of a move and of
-// an end cross each other.
+// movingFor is how long a node may appear at two addresses before an error is logged. After a move, the new address
+// may be announced before the failure of the old one.
 const movingFor = 10 * time.Second
 
-// lasts reports whether a clash goes on, and is more than a node on the move.
+// lasts reports whether a node has appeared at two addresses for longer than a move can explain.
 func (d *delegate) lasts(id string, now time.Time) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -168,16 +167,16 @@ func (d *delegate) shouldLogClash(what string, now time.Time) bool {
 	return true
 }
 
-// The rest of memberlist.Delegate: no messages of our own travel by gossip.
+// The remaining methods of memberlist.Delegate do nothing, because rota sends no custom messages through gossip.
 
-// NotifyMsg is part of memberlist.Delegate.
+// NotifyMsg implements memberlist.Delegate.
 func (d *delegate) NotifyMsg([]byte) {}
 
-// GetBroadcasts is part of memberlist.Delegate.
+// GetBroadcasts implements memberlist.Delegate.
 func (d *delegate) GetBroadcasts(int, int) [][]byte { return nil }
 
-// LocalState is part of memberlist.Delegate.
+// LocalState implements memberlist.Delegate.
 func (d *delegate) LocalState(bool) []byte { return nil }
 
-// MergeRemoteState is part of memberlist.Delegate.
+// MergeRemoteState implements memberlist.Delegate.
 func (d *delegate) MergeRemoteState([]byte, bool) {}

@@ -52,7 +52,7 @@ func (e electorate) nextChanges() autopilot.RaftChanges {
 		case i < size && !server.votes():
 			changes.Promotions = append(changes.Promotions, server.id)
 		case i >= size && server.votes():
-			changes.Demotions = []raft.ServerID{server.id} // the last in the order is the least useful
+			changes.Demotions = []raft.ServerID{server.id} // the voter with the lowest priority is demoted
 		}
 	}
 	// Autopilot demotes a failed voter before it promotes the successor. Of three voters that would leave two, and the
@@ -110,15 +110,15 @@ func (e electorate) settled() []candidate {
 	return e.where(func(c candidate) bool { return c.settled })
 }
 
-// order sorts the servers that may vote by their claim to one of size votes. Rank decides first. Within a rank, the
+// order sorts the eligible servers by their priority for one of the size votes. Rank decides first. Within a rank, the
 // leader's preferred region gets one vote, and then the region with the fewest votes gets the next.
 func (e electorate) order(servers []candidate, size int) []candidate {
 	ordered := slices.DeleteFunc(slices.Clone(servers), func(c candidate) bool { return c.rank == rankUnfit })
 	votes, spreadable := map[string]int{}, canSpread(e.servers, size)
 	for next := range ordered {
 		rank := func(c candidate) int {
-			// While another voter may still fail, a dead voter keeps its vote rather than give a region the majority:
-			// the cluster then survives the loss of any region as soon as that voter returns.
+			// As long as the quorum can survive one more failure, a dead voter keeps its vote if moving the vote would give one
+			// region a majority. The cluster then survives the loss of any region as soon as that voter returns.
 			if c.rank == rankStandby && spreadable && votes[c.region] >= minority(size) && next > size/2+1 {
 				return rankDeadVoter + 1
 			}
@@ -146,7 +146,7 @@ func (e electorate) improvement(size int) []raft.ServerID {
 	spreadable := canSpread(e.where(func(c candidate) bool { return c.votes() || c.settled }), size)
 	defects := func(voters []candidate) (n int) {
 		votes := countByRegion(voters)
-		if spreadable { // otherwise no move would save the quorum
+		if spreadable { // otherwise no arrangement survives the loss of every single region
 			for _, count := range votes {
 				n += max(count-minority(size), 0)
 			}

@@ -3,30 +3,29 @@ package membership
 import "errors"
 
 var (
-	// ErrIdentityLost: the data directory holds state of a node, but the file
-	// that says which node (or which life of it) is gone.
+	// ErrIdentityLost means that the data directory belongs to a node, but its ID file or incarnation file is missing.
 	ErrIdentityLost = errors.New("the node's identity is lost")
-	// ErrIdentityCorrupt: an identity file is there and cannot be understood.
+	// ErrIdentityCorrupt means that an identity file exists but has invalid content.
 	ErrIdentityCorrupt = errors.New("the node's identity is corrupt")
-	// ErrOtherCluster: a node belongs to another cluster than this one.
+	// ErrOtherCluster means that a node belongs to a different cluster than this node.
 	ErrOtherCluster = errors.New("it belongs to another cluster")
-	// ErrInvalidConfig: a Config cannot work; the text names the field.
+	// ErrInvalidConfig means that a configuration is invalid. The wrapping error names the field.
 	ErrInvalidConfig = errors.New("invalid membership configuration")
-	// ErrMetaTooLarge: what a node says of itself does not fit into gossip.
+	// ErrMetaTooLarge means that a node's metadata exceeds memberlist's size limit.
 	ErrMetaTooLarge = errors.New("node metadata is too large")
-	// ErrMetaInvalid: a peer announced metadata that is not ours.
+	// ErrMetaInvalid means that a peer's metadata is not in rota's format.
 	ErrMetaInvalid = errors.New("invalid node metadata")
-	// ErrShutdown: the Gossip has been shut down.
+	// ErrShutdown means that the Gossip has been shut down.
 	ErrShutdown = errors.New("membership is shut down")
-	// ErrBootstrapExpectMismatch: live members disagree on --bootstrap-expect.
+	// ErrBootstrapExpectMismatch means that live members have different values of --bootstrap-expect.
 	ErrBootstrapExpectMismatch = errors.New("members disagree on --bootstrap-expect")
 
 	// errVotersChanged means that autopilot has chosen a demotion from an outdated configuration.
 	errVotersChanged = errors.New("another server has lost its vote since the demotion was decided")
-	// errNotInConfiguration: autopilot wanted to promote a removed server.
-	errNotInConfiguration = errors.New("the server is not in the raft configuration, or under another address")
-	// errNoContact: a node that has never heard a leader has nothing to report.
+	// errNotInConfiguration means that autopilot tried to promote a server that was removed or has changed its address.
+	errNotInConfiguration = errors.New("the server is not in the raft configuration, or has another address there")
+	// errNoContact means that a node cannot report its Raft statistics, because no leader has contacted it yet.
 	errNoContact = errors.New("no contact with a leader yet")
-	// errManyAddresses: a name of the join list may lead to members that were not tried.
-	errManyAddresses = errors.New("it has more addresses than are tried at a time")
+	// errManyAddresses means that a name in the join list has so many addresses that some may not have been tried.
+	errManyAddresses = errors.New("the name has too many addresses to try them all")
 )

@@ -15,49 +15,45 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// leaveTimeout bounds each half of a leave: the announcement and the good-bye.
+// leaveTimeout limits each of the two steps of Leave: announcing meta.Leaving, and memberlist's own leave message.
 const leaveTimeout = 2500 * time.Millisecond
 
-// Gossip is this node's part in the member list. All methods may be called
-// concurrently.
+// Gossip maintains this node's membership and its view of the other members. It is safe for concurrent use.
 type Gossip struct {
 	cfg   Config
 	log   *slog.Logger
 	table *table
 	local *delegate
-	// coordinates is where this node and the others are in the network.
+	// coordinates estimates the round-trip times between nodes.
 	coordinates *coordinates
 	list        *memberlist.Memberlist
 	keyring     *memberlist.Keyring
-	explained   map[string]string      // by seed, why it cannot be joined; joinLoop's
-	refusal     atomic.Pointer[string] // the first of those; nil or empty: there is none
+	explained   map[string]string      // the last logged join error of each seed; used only by joinLoop
+	refusal     atomic.Pointer[string] // why this node cannot join; nil or empty if no reason is known
 	sent        sentGossip
-	seeds       []string // ip:port of the join list, without this node
-	names       names    // the names of the join list
+	seeds       []string // the ip:port entries of the join list, except this node's
+	names       names    // the DNS names in the join list
 	addr        string   // gossip ip:port that this node advertises
 
-	// outside is why this node is in no cluster yet; nil if it is in one, or nobody
-	// has asked yet.
+	// outside is the reason why this node is not in a cluster yet. It is nil unless RunBootstrap is running.
 	outside atomic.Pointer[string]
 
-	ctx    context.Context // ends at Shutdown
+	ctx    context.Context // cancelled by Shutdown
 	cancel context.CancelFunc
 	loops  sync.WaitGroup
 
-	// life orders UpdateMeta, Leave and Shutdown: memberlist panics when it is
-	// used after its shutdown.
+	// life serializes UpdateMeta, Leave and Shutdown, because memberlist panics if it is used after its shutdown.
 	life sync.Mutex
 	down bool
 
 	joinMu   sync.Mutex
-	answered bool // DNS has said something about each name, and that has been tried
+	answered bool // a join round has run with a DNS response for every name
 	tried    bool // every seed has been tried once
-	joined   bool // the last round reached or saw somebody
+	joined   bool // the last join round found another member
 }
 
-// Start listens and begins to join in the background; it does not wait for any
-// peer. Errors are [ErrInvalidConfig], [ErrMetaTooLarge], or that the address
-// cannot be bound.
+// Start binds the gossip port and begins to join in the background, without waiting for any peer. It fails with
+// [ErrInvalidConfig] or [ErrMetaTooLarge], or if the address cannot be bound.
 func Start(cfg Config) (*Gossip, error) {
 	g, err := start(cfg)
 	if err != nil && cfg.Transport != nil {
@@ -128,7 +124,7 @@ func (g *Gossip) open() error {
 	return g.resolveSeeds()
 }
 
-// resolveSeeds needs the port that was bound, so it comes after the listening.
+// resolveSeeds parses the join list. It must run after the port has been bound, because that port is the default.
 func (g *Gossip) resolveSeeds() error {
 	g.addr = g.Self().Addr
 	seeds, named, err := parseJoin(g.cfg.Join, g.cfg.BindPort)
@@ -141,8 +137,8 @@ func (g *Gossip) resolveSeeds() error {
 	return nil
 }
 
-// Encrypt has gossip encrypted with these keys from now on: the first is used, all are accepted. All
-// members must do so within a second, or they lose sight of each other.
+// Encrypt enables the encryption of gossip. The first key encrypts, and all keys decrypt. All members must call it
+// within a second of each other, or they will consider each other failed.
 func (g *Gossip) Encrypt(keys [][]byte) error {
 	for _, key := range keys {
 		if err := g.keyring.AddKey(key); err != nil {
@@ -158,8 +154,8 @@ func (g *Gossip) Self() Member {
 	return m
 }
 
-// Members returns every member known, this node included, sorted by name and
-// then ID. Members that are gone stay listed for ForgetAfter.
+// Members returns all known members, including this node, sorted by name and then by ID. Members that have failed or
+// left stay listed for Timing.ForgetAfter.
 func (g *Gossip) Members() []Member {
 	members, _ := g.table.snapshot()
 	return members
@@ -168,15 +164,14 @@ func (g *Gossip) Members() []Member {
 // Member returns one member by its ID, and false if it is not known.
 func (g *Gossip) Member(id string) (Member, bool) { return g.table.get(id) }
 
-// Watch returns Members and a channel that is closed at the next change. A slow
-// reader misses steps, never the latest state.
+// Watch returns the members and a channel that is closed at the next change. A slow caller may miss intermediate
+// states, but never the latest.
 func (g *Gossip) Watch() ([]Member, <-chan struct{}) {
 	return g.table.snapshot()
 }
 
-// Sent returns how many packets this node has sent, and how many streams it has
-// opened, for the exchange of full states as a rule. A transport that was given to
-// Start does not count.
+// Sent returns the number of packets that this node has sent and the number of streams that it has opened, which are
+// mostly full state exchanges. Traffic through Config.Transport is not counted.
 func (g *Gossip) Sent() (packets, streams uint64) {
 	return g.sent.packets.Load(), g.sent.streams.Load()
 }
@@ -186,9 +181,8 @@ func (g *Gossip) Conflicts() []Conflict {
 	return conflicts(g.Members())
 }
 
-// UpdateMeta changes what this node announces. change gets a copy of the
-// current attributes. When the result is too large ([ErrMetaTooLarge]) nothing
-// changes. The news is queued for gossip when it returns, not yet delivered.
+// UpdateMeta calls change with a copy of this node's attributes and announces the result. If the result is too large,
+// it returns [ErrMetaTooLarge] and changes nothing. It does not wait for the announcement to be delivered.
 func (g *Gossip) UpdateMeta(ctx context.Context, change func(*Attributes)) error {
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("update node metadata: %w", err)
@@ -201,9 +195,8 @@ func (g *Gossip) UpdateMeta(ctx context.Context, change func(*Attributes)) error
 	return g.announce(func(said *meta) { change(&said.Attributes) }, time.Nanosecond)
 }
 
-// announce waits at most wait for the news to have been sent around. That it
-// was not is no error: it stays queued, and the periodic exchange of full state
-// carries it as well.
+// announce changes this node's metadata and waits at most wait for the broadcast. A timeout is not an error, because
+// the broadcast stays queued, and the periodic full state exchange also carries the metadata.
 func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 	if err := g.local.update(change); err != nil {
 		return err
@@ -214,9 +207,8 @@ func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 	return nil
 }
 
-// Leave tells the others that this node goes for good (for now), then shuts
-// down. It takes at most five seconds, less when ctx ends earlier; a leave that
-// nobody heard ends as a failure that the others detect.
+// Leave tells the other members that this node is leaving, and then shuts down. It takes at most five seconds, or
+// until ctx ends. Members that miss the announcement detect the node as failed instead.
 func (g *Gossip) Leave(ctx context.Context) error {
 	err := g.sayGoodbye(ctx)
 	return errors.Join(err, g.Shutdown())
@@ -237,8 +229,7 @@ func (g *Gossip) sayGoodbye(ctx context.Context) error {
 	return nil
 }
 
-// remaining is how long a step of leaving may take; memberlist takes zero for
-// ever, so it is never less than a millisecond.
+// remaining returns the timeout for one step of Leave. It is at least 1 ms, because memberlist treats 0 as no timeout.
 func remaining(ctx context.Context) time.Duration {
 	left := leaveTimeout
 	if deadline, ok := ctx.Deadline(); ok {
@@ -250,9 +241,8 @@ func remaining(ctx context.Context) time.Duration {
 	return max(left, time.Millisecond)
 }
 
-// Shutdown stops without a good-bye. It may be called again. When it returns no
-// goroutine of this package is left; memberlist lets a probe in flight run out,
-// which takes up to eight probe intervals and touches nothing.
+// Shutdown stops gossip without notifying the other members. It is idempotent. When it returns, all goroutines of this
+// package have ended. A probe of memberlist may continue harmlessly for up to eight probe intervals.
 func (g *Gossip) Shutdown() error {
 	g.cancel()
 	g.loops.Wait()
@@ -268,7 +258,7 @@ func (g *Gossip) Shutdown() error {
 	return nil
 }
 
-// watchConflicts logs every conflict of names once, on every node.
+// watchConflicts logs each name conflict once. It runs on every node.
 func (g *Gossip) watchConflicts() {
 	reported := make(map[string]bool)
 	for {

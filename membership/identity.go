@@ -19,24 +19,22 @@ const (
 	nodeIDFile      = "node-id"
 	incarnationFile = "incarnation"
 	clusterFile     = "cluster-id"
-	// formerClusterFile holds the cluster of an identity that was given up, until the new identity has joined one.
+	// formerClusterFile holds the cluster ID of a discarded identity, until the new identity has joined a cluster.
 	formerClusterFile = "former-cluster-id"
 )
 
-// Identity says which node this is, and which life of it.
+// Identity identifies a node and the current start of its agent.
 type Identity struct {
-	ID          string // UUID, made once per data directory
+	ID          string // a UUID, generated once for each data directory
 	Incarnation uint64 // grows by at least one with every start
-	Cluster     string // UUID of the cluster that it belongs to; empty if none is known
+	Cluster     string // the UUID of the node's cluster, or empty if unknown
 }
 
-// LoadIdentity returns the identity kept in dir and starts a new incarnation:
-// the raised number is on disk before it is returned. In a fresh directory it
-// makes a new identity. hasState says that dir already holds replicated state;
-// a missing identity is then [ErrIdentityLost] instead of a new one, because a
-// node that votes under a second identity could found a second majority.
+// LoadIdentity returns the identity stored in dir, after durably incrementing its incarnation. In a new directory, it
+// creates an identity. hasState means that dir already holds replicated state. A missing identity is then reported as
+// [ErrIdentityLost], because a node that votes under a second identity could help to form a second majority.
 //
-// Call it once per process start, with the directory to itself.
+// Call it once at the start of the process, with exclusive access to the directory.
 func LoadIdentity(dir string, hasState bool) (Identity, error) {
 	id, err := readUUID(dir, nodeIDFile)
 	if err != nil {
@@ -60,8 +58,8 @@ func LoadIdentity(dir string, hasState bool) (Identity, error) {
 	case last == math.MaxUint64:
 		return Identity{}, fmt.Errorf("%w: %s cannot grow past %d", ErrIdentityCorrupt, filepath.Join(dir, incarnationFile), last)
 	}
-	// The incarnation goes first: a crash between the two files then leaves a
-	// number without an identity, which the next start simply counts on.
+	// Write the incarnation first. A crash between the two writes then leaves an incarnation without an ID, from which
+	// the next start continues to count.
 	next := Identity{ID: id, Incarnation: last + 1, Cluster: cluster}
 	if err := WriteDurably(dir, incarnationFile, strconv.FormatUint(next.Incarnation, 10)); err != nil {
 		return Identity{}, err
@@ -71,7 +69,7 @@ func LoadIdentity(dir string, hasState bool) (Identity, error) {
 	}
 	fresh, err := uuid.NewRandom()
 	if err != nil {
-		return Identity{}, fmt.Errorf("make a node id: %w", err)
+		return Identity{}, fmt.Errorf("generate a node ID: %w", err)
 	}
 	next.ID = fresh.String()
 	if err := WriteDurably(dir, nodeIDFile, next.ID); err != nil {
@@ -92,8 +90,7 @@ func ReadNodeID(dir string) (string, error) {
 // ReadCluster returns the cluster that the node in dir has joined, or "" if there is none. It changes nothing.
 func ReadCluster(dir string) (string, error) { return readUUID(dir, clusterFile) }
 
-// JoinCluster keeps the cluster that the node in dir belongs to from now on. It is on disk when
-// it returns.
+// JoinCluster durably records the cluster to which the node in dir now belongs.
 func JoinCluster(dir, cluster string) error {
 	if err := WriteDurably(dir, clusterFile, cluster); err != nil {
 		return err
@@ -104,9 +101,10 @@ func JoinCluster(dir, cluster string) error {
 	return nil
 }
 
-// ForgetIdentity makes the next start in dir that of a new node, of no cluster. It reports whether there was an identity.
+// ForgetIdentity discards the identity in dir, so that the node next starts as a new node without a cluster. It
+// reports whether there was an identity.
 func ForgetIdentity(dir string) (had bool, err error) {
-	// The cluster goes first, so that a new identity never inherits it after a crash.
+	// Move the cluster ID away first, so that a new identity never inherits it after a crash.
 	err = os.Rename(filepath.Join(dir, clusterFile), filepath.Join(dir, formerClusterFile))
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = os.Remove(filepath.Join(dir, nodeIDFile))
@@ -124,7 +122,7 @@ func FormerCluster(dir string) (cluster, path string, err error) {
 	return cluster, filepath.Join(dir, formerClusterFile), err
 }
 
-// readUUID returns "" when there is no file.
+// readUUID returns the UUID in dir/name, or "" if the file does not exist.
 func readUUID(dir, name string) (string, error) {
 	raw, found, err := readIfPresent(dir, name)
 	if err != nil || !found {

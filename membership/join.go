@@ -10,8 +10,8 @@ import (
 // maxRejoinFailed is the number of failed members, and of unseen servers, that one round contacts.
 const maxRejoinFailed = 3
 
-// joinLoop joins until it has reached somebody, with a growing wait, and from
-// then on looks now and then for whoever is missing.
+// joinLoop tries to join, with exponential backoff, until it reaches another member. After that, it periodically
+// contacts the missing members.
 func (g *Gossip) joinLoop() {
 	backoff := g.cfg.Timing.JoinRetryMin
 	for {
@@ -31,8 +31,8 @@ func (g *Gossip) joinLoop() {
 	}
 }
 
-// awaitRound waits for the next round. Where DNS says meanwhile that a name leads to another place, it
-// joins there at once. It reports false when the node stops.
+// awaitRound waits until the next join round is due. If DNS returns new addresses in the meantime, it runs a round at
+// once. It returns false when the node shuts down.
 func (g *Gossip) awaitRound(wait time.Duration) bool {
 	timer := time.NewTimer(wait)
 	defer timer.Stop()
@@ -50,13 +50,14 @@ func (g *Gossip) awaitRound(wait time.Duration) bool {
 	}
 }
 
-// jitter spreads the retries of nodes that were switched on together.
+// jitter returns a random duration between d/2 and d, so that nodes that started together do not retry together.
 func jitter(d time.Duration) time.Duration {
 	return d/2 + rand.N(d/2+1)
 }
 
-// joinRound contacts the seeds that are not live members, and a few failed members and unseen servers, because the
-// seeds may all be gone, or be on one side of a partition. It reports whether the node has company.
+// joinRound contacts the seeds that are not live members. It also contacts a few failed members and unseen servers,
+// because all seeds may be down or on the same side of a partition. It reports whether the node has company, which
+// means that it has found another member or has no other node to join.
 func (g *Gossip) joinRound() bool {
 	members := g.Members()
 	live := make(map[string]bool)
@@ -118,8 +119,8 @@ func (g *Gossip) contactSome(addrs []string) (reached bool) {
 	return reached
 }
 
-// contactNamed contacts the seeds that DNS names, in any order, until the node has company, and then a
-// few more: the records of a name may outlive many machines. It returns a few of those that refuse.
+// contactNamed contacts the seeds from DNS in random order until the node has found a member, and then only a few
+// more, because a name may have many stale records. It returns the new value of company and a few seeds that failed.
 func (g *Gossip) contactNamed(named []string, live map[string]bool, company bool) (bool, []string) {
 	var refused []string
 	more := maxRejoinFailed
@@ -141,7 +142,7 @@ func (g *Gossip) contactNamed(named []string, live map[string]bool, company bool
 	return company, refused
 }
 
-// noteRefusal keeps why the node has no company, for people.
+// noteRefusal records why the node has found no other member, so that the reason can be shown to users.
 func (g *Gossip) noteRefusal(company bool, refused []string) {
 	if company {
 		g.refusal.Store(nil)
@@ -162,9 +163,8 @@ func (g *Gossip) contact(addr string) bool {
 	return true
 }
 
-// setJoined notes what a round has come to. One of which DNS has yet to say where it is has not been
-// tried. It returns whether the round was the first that tried a seed of each name, or the first that
-// tried every seed.
+// setJoined records the result of a join round. A name that DNS has not resolved yet counts as not tried. setJoined
+// reports whether this was the first round with a DNS response for every name, or the first that tried every seed.
 func (g *Gossip) setJoined(company bool, seeds []string) (first bool) {
 	answered, tried := g.names.answered(), g.names.complete()
 	g.joinMu.Lock()

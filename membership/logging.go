@@ -15,13 +15,13 @@ func memberlistLog(logger hclog.Logger) *log.Logger {
 	return cmp.Or(logger, hclog.NewNullLogger()).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
 }
 
-// LogLevel returns the level at which a line of memberlist belongs into the log: debug for
-// what comes very often and adds nothing to the other lines.
+// LogLevel returns the level at which to log a line from memberlist. It returns the debug level for frequent lines
+// that add no information, and own for all others.
 func LogLevel(line string, own slog.Level) slog.Level {
-	if strings.HasPrefix(line, "Refuting ") || // after each restart, with the bytes of all that a node says of itself
-		strings.HasPrefix(line, "Failed fallback TCP ping") || // at each probe of a node that is down
-		strings.HasPrefix(line, "Conflicting address ") || // at each packet; see delegate.NotifyConflict
-		strings.Contains(line, ErrOtherCluster.Error()) { // at each try to join; see delegate.refuseStranger
+	if strings.HasPrefix(line, "Refuting ") || // logged after each restart, with the node's raw metadata
+		strings.HasPrefix(line, "Failed fallback TCP ping") || // logged for each probe of a node that is down
+		strings.HasPrefix(line, "Conflicting address ") || // logged for each packet; see delegate.NotifyConflict
+		strings.Contains(line, ErrOtherCluster.Error()) { // logged for each join; see delegate.refuseStranger
 		return slog.LevelDebug
 	}
 	return own

@@ -7,21 +7,20 @@ import (
 	"time"
 )
 
-// Status is what gossip believes of a member.
+// Status is the state of a member according to gossip.
 type Status string
 
 const (
 	StatusAlive  Status = "alive"
-	StatusFailed Status = "failed" // does not answer; its processes may well run
-	StatusLeft   Status = "left"   // said good-bye
-	// StatusReplaced is a failed or left member whose place a live one has taken, as a
-	// machine does after its disk was wiped; see succeeds.
+	StatusFailed Status = "failed" // does not respond, but its processes may still be running
+	StatusLeft   Status = "left"   // announced that it was leaving
+	// StatusReplaced means that the member failed or left, and a live member has taken its name or address, for example
+	// after a disk was wiped. See succeeds.
 	StatusReplaced Status = "replaced"
 )
 
-// Attributes are what a node announces about itself. Labels are not among them: what
-// gossip carries of a node is small, and theirs is in the replicated state. The short
-// key "l" was theirs.
+// Attributes are the properties that a node announces through gossip. Labels are in the replicated state instead,
+// because gossip metadata is small. The JSON key "l" was formerly used for labels.
 type Attributes struct {
 	HTTPAddr        string `json:"h,omitempty"` // ip:port that peers dial
 	RaftAddr        string `json:"r,omitempty"` // ip:port that peers dial
@@ -29,16 +28,15 @@ type Attributes struct {
 	Zone            string `json:"z,omitempty"`
 	Capacity        int    `json:"c,omitempty"`
 	Version         string `json:"v,omitempty"` // release of the binary
-	FormatVersion   int    `json:"f,omitempty"` // highest log format it knows
-	BootstrapExpect int    `json:"e,omitempty"` // 0: never founds a cluster
-	Bootstrapped    bool   `json:"b,omitempty"` // has Raft state
+	FormatVersion   int    `json:"f,omitempty"` // the highest log format that the node supports
+	BootstrapExpect int    `json:"e,omitempty"` // 0 if the node never creates a cluster
+	Bootstrapped    bool   `json:"b,omitempty"` // the node has Raft state
 	BootstrapView   string `json:"w,omitempty"` // see DecideBootstrap
-	// Cluster is the UUID of the node's cluster, once that has one. Members of two clusters
-	// keep away from each other.
+	// Cluster is the UUID of the node's cluster, or empty if it has none yet. Nodes ignore the members of other clusters.
 	Cluster string `json:"-"`
 }
 
-// Member is one node as this node sees it. It is a copy: change it freely.
+// Member is this node's view of one node. It is a copy, which the caller may modify.
 type Member struct {
 	ID          string // UUID
 	Name        string
@@ -46,8 +44,8 @@ type Member struct {
 	Addr        string // gossip ip:port
 	Attributes
 	Status Status
-	Since  time.Time // when this node noticed the status, by its own clock
-	Seen   time.Time // when the member came: when this node first heard of it, or sooner by its own word
+	Since  time.Time // when this node noticed the current status, by the local clock
+	Seen   time.Time // the earlier of Noticed and the start time that the member announced
 	// Noticed is when this node first heard of the member, by its own clock.
 	Noticed time.Time
 	// LastHeard is set for a member that is not alive. It is the last time at which this node knew it to be running,
@@ -55,20 +53,20 @@ type Member struct {
 	LastHeard time.Time
 }
 
-// samePlace reports whether two identities claim one place in the cluster.
+// samePlace reports whether two different identities have the same name or Raft address.
 func samePlace(a, b Member) bool {
 	return a.ID != b.ID && (a.Name == b.Name || sameRaft(a, b))
 }
 
 func sameRaft(a, b Member) bool { return a.RaftAddr != "" && a.RaftAddr == b.RaftAddr }
 
-// coexistence is how long two members may both count as alive before the newer one is
-// a rival and no successor: a failure is noticed within this time.
+// coexistence is the longest time that gossip needs to detect a failure. If two members with the same name both appear
+// alive for longer, the newer member is a duplicate and not a replacement.
 const coexistence = 15 * time.Second
 
-// succeeds reports whether a live member has taken the place of one that is gone: it
-// runs at its address, or has its name and came when the other went. One that was there
-// before wanted a name that was taken, and does not get it because its owner reboots.
+// succeeds reports whether the live member heir replaces the member gone. That is so if heir has its Raft address, or
+// has its name and either has its gossip address or appeared after it went away. A member that ran at the same time as
+// the owner of its name does not get the name just because the owner reboots.
 func succeeds(heir, gone Member) bool {
 	switch {
 	case !samePlace(heir, gone):
@@ -80,8 +78,7 @@ func succeeds(heir, gone Member) bool {
 	return !ranTogether && cameAfter(heir, gone.Since)
 }
 
-// cameAfter reports whether a member came once another one had gone, as far as that can be
-// told.
+// cameAfter reports whether heir appeared after the time gone, allowing for the delay in detecting a failure.
 func cameAfter(heir Member, gone time.Time) bool { return heir.Seen.Add(coexistence).After(gone) }
 
 func sortMembers(members []Member) {
@@ -90,7 +87,7 @@ func sortMembers(members []Member) {
 	})
 }
 
-// markReplaced changes the status of those whose place a live member has taken.
+// markReplaced sets StatusReplaced on each failed or departed member that a live member has replaced.
 func markReplaced(members []Member) {
 	for i := range members {
 		if members[i].Status == StatusAlive {
@@ -108,12 +105,11 @@ func markReplaced(members []Member) {
 // Conflict is a name that several live nodes claim.
 type Conflict struct {
 	Name    string
-	Members []Member // by ID
+	Members []Member // sorted by ID
 }
 
-// conflicts expects sorted members. Two live members at one gossip address are
-// no conflict: one process holds the address, so the other is a dead identity
-// that the failure detector has not caught up with.
+// conflicts returns the name conflicts among members, which must be sorted. Two live members at the same gossip address do
+// not conflict. Only one process can hold the address, so the other identity is dead but not yet detected as failed.
 func conflicts(members []Member) []Conflict {
 	var found []Conflict
 	byName := make(map[string][]Member)

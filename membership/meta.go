@@ -11,31 +11,29 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// metaVersion is the first byte of a node's metadata; the rest is JSON. A later
-// version may add fields, and must leave these with the meaning they have, so
-// that an older node still reads them.
+// metaVersion is the first byte of a node's metadata; the rest is JSON. A later version may add fields, but must keep
+// the meaning of existing fields, so that older nodes can still read them.
 const metaVersion = 1
 
-// meta is what travels in memberlist's node metadata, 512 bytes at most, hence
-// the short keys. The node's ID is not in it: it is memberlist's node name.
+// meta is the node metadata that memberlist distributes. The JSON keys are short because of the limit of 512 bytes.
+// The node's ID is omitted, because it is memberlist's node name.
 type meta struct {
 	Name        string `json:"n"`
 	Incarnation uint64 `json:"i,omitempty"`
-	// Started is when the agent did, in seconds since 1970 by its own clock; 0 if it does
-	// not say. Others may have restarted since, and forgotten who came first.
+	// Started is the agent's start time in Unix seconds by its own clock, or 0 if unknown. It lets a node that has
+	// restarted determine which of two members came first.
 	Started int64 `json:"s,omitempty"`
 	Attributes
-	// PackedCluster is Attributes.Cluster in 22 letters instead of 36.
+	// PackedCluster is Attributes.Cluster in base64, which takes 22 characters instead of 36.
 	PackedCluster string `json:"k,omitempty"`
-	// Leaving is announced just before a graceful leave, because memberlist
-	// does not tell its users a leave from a failure.
+	// Leaving is announced just before a graceful leave, because memberlist's callbacks do not distinguish leaves from failures.
 	Leaving bool `json:"x,omitempty"`
 }
 
 func (m meta) encode() ([]byte, error) {
 	if id, err := uuid.Parse(m.Cluster); err == nil {
 		m.PackedCluster = base64.RawURLEncoding.EncodeToString(id[:])
-		// Both are for founding a cluster, and over once it has a name: that makes room for it.
+		// These fields are needed only until the cluster exists. Clearing them makes room for the cluster ID.
 		m.BootstrapExpect, m.BootstrapView = 0, ""
 	}
 	body, err := json.Marshal(m)
@@ -49,19 +47,17 @@ func (m meta) encode() ([]byte, error) {
 	return append([]byte{metaVersion}, body...), nil
 }
 
-// What the metadata of a node may come to hold in its life: the number of its starts,
-// what an upgrade says of itself, and the words of founding and of leaving.
+// CheckRoom assumes these maximum values for the metadata fields that change during a node's lifetime.
 const (
-	mostStarts    = 9_999_999_999 // a time as well
+	mostStarts    = 9_999_999_999 // the maximum for both Incarnation and Started
 	longestFormat = 999
 	longestView   = 16
-	// longestVersion is more than Go's longest for a build between two releases.
+	// longestVersion exceeds the length of a Go pseudo-version, which a build between two releases has.
 	longestVersion = 48
 )
 
-// CheckRoom returns [ErrMetaTooLarge] if what a node with this name and these attributes
-// announces would not always fit: it must not found a cluster and then be unable to
-// start again.
+// CheckRoom returns [ErrMetaTooLarge] if the metadata of a node with this name and these attributes could ever exceed
+// the size limit. Without this check, a node could create a cluster and then be unable to restart.
 func CheckRoom(name string, a Attributes) error {
 	a.Version, a.FormatVersion = strings.Repeat("v", longestVersion), longestFormat
 	a.Bootstrapped, a.BootstrapView = true, strings.Repeat("0", longestView)

@@ -13,34 +13,34 @@ import (
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
-// logNameAgain is how long the log does not repeat why a name cannot be looked up.
+// logNameAgain is the minimum interval between identical warnings about a failed DNS lookup.
 const logNameAgain = time.Hour
 
-// names are those of the join list. They are looked up again and again, since machines move, and beside
-// the rounds of joining: a DNS server that fails delays nobody. joinLoop alone uses them.
+// names tracks the DNS names in the join list. They are resolved repeatedly, because addresses change, and in the
+// background, so that a failing DNS server does not delay the join rounds. Only joinLoop uses this type.
 type names struct {
 	all      []*lookup
-	first    time.Time     // when they were looked up first
-	latest   time.Time     // and last
-	interval time.Duration // from then to the next time, if nobody is missing
-	answers  chan answer   // nil if there are no names: then nothing ever comes of it
+	first    time.Time     // the time of the first lookup
+	latest   time.Time     // the time of the latest lookup
+	interval time.Duration // the time from the latest lookup to the next, if no member is missing
+	answers  chan answer   // receives the results of lookups; nil if there are no names
 	resolver dnsname.Resolver
 	log      *slog.Logger
 }
 
-// lookup is what is known of a name.
+// lookup holds the DNS results for one name.
 type lookup struct {
 	joinName
 	running  bool
-	answered bool             // DNS has said something about it
-	complete bool             // DNS has once said all about it
-	addrs    []netip.AddrPort // the latest, also while DNS fails
-	err      error            // of the latest lookup
-	logged   string           // the latest error in the log
+	answered bool             // DNS has returned at least a partial result
+	complete bool             // DNS has returned a complete result at least once
+	addrs    []netip.AddrPort // the latest addresses, which are kept while DNS fails
+	err      error            // the error of the latest lookup
+	logged   string           // the last error that was logged
 	loggedAt time.Time
 }
 
-// answer is the result of a lookup. With an error, there may be more addresses than these.
+// answer is the result of a lookup. If err is set, addrs may be incomplete.
 type answer struct {
 	of    *lookup
 	addrs []netip.AddrPort
@@ -61,16 +61,16 @@ func newNames(list []joinName, resolver dnsname.Resolver, logger *slog.Logger) n
 	return n
 }
 
-// namesDue reports whether this round looks the names up. While the node sees no other, each round does.
-// Otherwise many healthy nodes would put a steady load on DNS, so about NamesInterval passes in between.
-// After a member has failed, which may have moved, the next round looks, and then the wait doubles up to
-// that interval. The same goes for the start of a node that is in no cluster yet.
+// namesDue reports whether this round should resolve the names. While the node sees no other member, every round does.
+// Otherwise, lookups are about NamesInterval apart, to limit the load on DNS. After a member fails, which may mean
+// that it has moved, the next round resolves the names, and the delay then doubles up to that interval. The same
+// backoff applies after the start of a node that is not in a cluster yet.
 func (g *Gossip) namesDue(now time.Time) bool {
 	if len(g.names.all) == 0 {
 		return false
 	}
 	company := false
-	var missing time.Time // since when the latest is
+	var missing time.Time // when the most recent member went missing
 	if g.Outside() != "" {
 		missing = g.names.first
 	}
@@ -86,7 +86,7 @@ func (g *Gossip) namesDue(now time.Time) bool {
 	return !company || now.Sub(g.names.latest) >= wait
 }
 
-// lookUpNames starts a lookup of each name for which none is under way.
+// lookUpNames starts a lookup for each name that is not already being resolved.
 func (g *Gossip) lookUpNames(now time.Time) {
 	if g.names.first.IsZero() {
 		g.names.first = now
@@ -99,13 +99,13 @@ func (g *Gossip) lookUpNames(now time.Time) {
 		l.running = true
 		g.loops.Go(func() {
 			addrs, err := l.resolve(g.ctx, g.names.resolver)
-			g.names.answers <- answer{l, addrs, err} // there is room for one of each
+			g.names.answers <- answer{l, addrs, err} // never blocks: the channel has room for one result for each name
 		})
 	}
 }
 
-// resolve returns where a name leads, sorted. It returns an error as well if the name may lead elsewhere
-// too. It reads nothing of l that changes.
+// resolve returns the sorted addresses of a name. It also returns an error if the list may be incomplete. It reads no
+// mutable state, so it may run in any goroutine.
 func (n joinName) resolve(ctx context.Context, r dnsname.Resolver) ([]netip.AddrPort, error) {
 	targets := []dnsname.Target{{Host: n.host, Port: n.port}}
 	if dnsname.IsService(n.host) {
@@ -114,7 +114,7 @@ func (n joinName) resolve(ctx context.Context, r dnsname.Resolver) ([]netip.Addr
 			return nil, err
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, dnsname.Timeout) // for all hosts of a service together
+	ctx, cancel := context.WithTimeout(ctx, dnsname.Timeout) // one timeout covers all hosts of an SRV record
 	defer cancel()
 	var addrs []netip.AddrPort
 	var missing, failed error
@@ -135,20 +135,20 @@ func (n joinName) resolve(ctx context.Context, r dnsname.Resolver) ([]netip.Addr
 	if max(len(targets), len(addrs)) >= dnsname.MaxAnswers {
 		failed = cmp.Or(failed, errManyAddresses)
 	}
-	if len(addrs) == 0 { // else the service is where its other hosts are
+	if len(addrs) == 0 { // a missing host is an error only if no other host has an address
 		failed = cmp.Or(failed, missing)
 	}
 	slices.SortFunc(addrs, netip.AddrPort.Compare)
 	return slices.Compact(addrs), failed
 }
 
-// notFound reports whether an error is DNS's answer that there is nothing.
+// notFound reports whether err means that the DNS name has no records.
 func notFound(err error) bool {
 	e, ok := errors.AsType[*dnsname.Error](err)
 	return ok && e.NotFound
 }
 
-// take notes an answer, and reports whether it is worth a round of joining by itself.
+// take records the result of a lookup, and reports whether it has new information that justifies an extra join round.
 func (n *names) take(a answer) (news bool) {
 	l := a.of
 	l.running, l.err = false, a.err
@@ -158,7 +158,7 @@ func (n *names) take(a answer) (news bool) {
 	complete := a.err == nil || notFound(a.err)
 	if !complete {
 		if len(a.addrs) == 0 {
-			return false // where it led before is the best guess
+			return false // keep the previous addresses
 		}
 		a.addrs = withEarlier(a.addrs, l.addrs)
 	}
@@ -167,8 +167,8 @@ func (n *names) take(a answer) (news bool) {
 	return news
 }
 
-// withEarlier adds to the addresses of some hosts those that the name led to before, within the bound:
-// they may be of the hosts that could not be looked up.
+// withEarlier adds the previous addresses of a name to a partial result, up to dnsname.MaxAnswers. They may belong to
+// the hosts whose lookup failed.
 func withEarlier(addrs, earlier []netip.AddrPort) []netip.AddrPort {
 	for _, addr := range earlier {
 		if len(addrs) < dnsname.MaxAnswers && !slices.Contains(addrs, addr) {
@@ -179,7 +179,7 @@ func withEarlier(addrs, earlier []netip.AddrPort) []netip.AddrPort {
 	return addrs
 }
 
-// explain logs why a name cannot be looked up, unless it just has.
+// explain logs the error of a lookup, unless the same error was logged recently.
 func (n *names) explain(l *lookup) {
 	if text := l.err.Error(); text != l.logged || time.Since(l.loggedAt) > logNameAgain {
 		l.logged, l.loggedAt = text, time.Now()
@@ -188,17 +188,17 @@ func (n *names) explain(l *lookup) {
 	}
 }
 
-// answered reports whether DNS has said something about each name.
+// answered reports whether DNS has returned at least a partial result for every name.
 func (n *names) answered() bool {
 	return !slices.ContainsFunc(n.all, func(l *lookup) bool { return !l.answered })
 }
 
-// complete reports whether DNS has said of each name everywhere it leads.
+// complete reports whether DNS has returned a complete result for every name at least once.
 func (n *names) complete() bool {
 	return !slices.ContainsFunc(n.all, func(l *lookup) bool { return !l.complete })
 }
 
-// trouble returns why a name leads nowhere, or not to all that it should; empty if there is no such name.
+// trouble describes the first failed or incomplete lookup and its remedy. It returns "" if all lookups succeeded.
 func (n *names) trouble() string {
 	for _, l := range n.all {
 		switch {
@@ -206,7 +206,7 @@ func (n *names) trouble() string {
 		case errors.Is(l.err, errManyAddresses):
 			return fmt.Sprintf("no member at the addresses of %s has responded; %v; to create a new cluster, remove the name from --join", l.host, l.err)
 		case notFound(l.err):
-			return l.err.Error() + "; correct --join or what DNS says"
+			return l.err.Error() + "; correct --join or the DNS records"
 		default:
 			return l.err.Error() + "; check the DNS server, or use IP addresses in --join"
 		}
@@ -214,9 +214,8 @@ func (n *names) trouble() string {
 	return ""
 }
 
-// namedSeeds returns where the names lead to, as ip:port, without this node and the addresses that the
-// join list has as well. nobody reports that there is no other node to join: each name leads to this
-// node alone, or there are no names.
+// namedSeeds returns the resolved addresses as ip:port, except this node's address and those already in g.seeds.
+// nobody is true if there are no names, or if every name resolves only to this node.
 func (g *Gossip) namedSeeds() (seeds []string, nobody bool) {
 	nobody = true
 	for _, l := range g.names.all {
@@ -234,8 +233,8 @@ func (g *Gossip) namedSeeds() (seeds []string, nobody bool) {
 	return seeds, nobody
 }
 
-// isSelf reports whether an address that DNS gave is this node's. Many machines have a loopback address
-// for their own name, which leads to no other node unless this one is on loopback itself.
+// isSelf reports whether an address from DNS refers to this node. Many machines resolve their own name to a loopback
+// address, which can refer to another node only if this node is itself bound to loopback.
 func (g *Gossip) isSelf(addr netip.AddrPort) bool {
 	if addr.String() == g.addr {
 		return true

@@ -11,21 +11,20 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// netTransport is memberlist's own TCP and UDP transport, except that ending
-// ctx abandons the dials and closes the streams it opened: a shutdown need not
-// wait out the timeout of a peer that has vanished or hangs.
+// netTransport wraps memberlist's TCP and UDP transport. When ctx ends, it cancels dials and closes outgoing streams,
+// so that a shutdown does not wait for the timeout of an unresponsive peer.
 type netTransport struct {
 	*memberlist.NetTransport
 	ctx    context.Context
 	cancel context.CancelFunc
 	sent   *sentGossip
-	// prober is given the connections that are not memberlist's; nil: there are none.
+	// prober serves the incoming connections that are probes. If it is nil, memberlist gets all connections.
 	prober  Prober
 	streams chan net.Conn
 	workers sync.WaitGroup
 }
 
-// sentGossip counts what this node has sent.
+// sentGossip counts the packets that this node has sent and the streams that it has opened.
 type sentGossip struct{ packets, streams atomic.Uint64 }
 
 func newNetTransport(ctx context.Context, ip string, port int, sent *sentGossip, prober Prober, logger *log.Logger) (*netTransport, error) {
@@ -46,18 +45,18 @@ func newNetTransport(ctx context.Context, ip string, port int, sent *sentGossip,
 	return own, nil
 }
 
-// WriteTo is part of memberlist.Transport.
+// WriteTo implements memberlist.Transport.
 func (t *netTransport) WriteTo(b []byte, addr string) (time.Time, error) {
 	t.sent.packets.Add(1)
 	return t.NetTransport.WriteTo(b, addr)
 }
 
-// WriteToAddress is part of memberlist.NodeAwareTransport.
+// WriteToAddress implements memberlist.NodeAwareTransport.
 func (t *netTransport) WriteToAddress(b []byte, a memberlist.Address) (time.Time, error) {
 	return t.WriteTo(b, a.Addr)
 }
 
-// DialTimeout is part of memberlist.Transport.
+// DialTimeout implements memberlist.Transport.
 func (t *netTransport) DialTimeout(addr string, timeout time.Duration) (net.Conn, error) {
 	t.sent.streams.Add(1)
 	dialer := net.Dialer{Timeout: timeout}
@@ -66,7 +65,7 @@ func (t *netTransport) DialTimeout(addr string, timeout time.Duration) (net.Conn
 		return nil, err
 	}
 	release := context.AfterFunc(t.ctx, func() {
-		_ = conn.Close() // whoever uses the stream sees it end
+		_ = conn.Close() // the user of the stream gets an error from its next read or write
 	})
 	return &boundConn{Conn: conn, release: release}, nil
 }
@@ -82,7 +81,7 @@ func (c *boundConn) Close() error {
 	return c.Conn.Close()
 }
 
-// DialAddressTimeout is part of memberlist.NodeAwareTransport.
+// DialAddressTimeout implements memberlist.NodeAwareTransport.
 func (t *netTransport) DialAddressTimeout(a memberlist.Address, timeout time.Duration) (net.Conn, error) {
 	return t.DialTimeout(a.Addr, timeout)
 }

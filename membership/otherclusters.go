@@ -11,15 +11,14 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// strangers are the nodes of other clusters that gossip has met. Each is kept out: two
-// clusters that took each other's nodes would fight over them, and the log of one would be
-// lost. Safe for concurrent use.
+// strangers records the nodes of other clusters that gossip has encountered. They are rejected, because two clusters that
+// added each other's nodes would compete for them, and one cluster's log would be lost. It is safe for concurrent use.
 type strangers struct {
 	mu sync.Mutex
 	at map[string]Member // by gossip address
 }
 
-// maxStrangers bounds what is remembered; past it, it is emptied.
+// maxStrangers limits the number of recorded nodes. When the limit is reached, all are forgotten.
 const maxStrangers = 128
 
 // note remembers a node of another cluster.
@@ -32,7 +31,7 @@ func (s *strangers) note(m Member) {
 	s.at[m.Addr] = m
 }
 
-// forget drops what was noted of an address at which a node of this cluster is now.
+// forget deletes the record for an address that now belongs to a node of this cluster.
 func (s *strangers) forget(addr string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -52,15 +51,14 @@ func (s *strangers) among(addrs []string) []Member {
 	return found
 }
 
-// areStrangers reports whether two nodes belong to different clusters. One that is in none may join any.
+// areStrangers reports whether a and b are the IDs of different clusters. A node without a cluster ID may join any.
 func areStrangers(a, b string) bool { return a != "" && b != "" && a != b }
 
-// refuseStranger returns ErrOtherCluster for a node of another cluster than this node's, and
-// says so in the log now and then.
+// refuseStranger returns ErrOtherCluster if n belongs to a different cluster, and logs a throttled warning.
 func (d *delegate) refuseStranger(n *memberlist.Node) error {
 	said, err := decodeMeta(n.Meta)
 	if err != nil {
-		return nil // NotifyAlive refuses it for that
+		return nil // NotifyAlive rejects invalid metadata
 	}
 	d.mu.Lock()
 	own := d.said
@@ -68,7 +66,7 @@ func (d *delegate) refuseStranger(n *memberlist.Node) error {
 	if !areStrangers(own.Cluster, said.Cluster) {
 		return nil
 	}
-	if m, ok := d.table.get(n.Name); ok && m.Status == StatusAlive { // from before it belonged there
+	if m, ok := d.table.get(n.Name); ok && m.Status == StatusAlive { // it was accepted before it joined that cluster
 		d.table.gone(n.Name, time.Now())
 	}
 	m := Member{ID: n.Name, Name: said.Name, Addr: n.Address(), Attributes: said.Attributes}
@@ -80,28 +78,27 @@ func (d *delegate) refuseStranger(n *memberlist.Node) error {
 	return otherCluster(own.Cluster, m)
 }
 
-// otherCluster names both clusters, and what to do.
+// otherCluster returns an ErrOtherCluster that names both clusters and the remedy.
 func otherCluster(own string, m Member) error {
 	return fmt.Errorf("%w: this node belongs to cluster %s, but node %s at %s belongs to cluster %s: remove its address from --join; "+
 		"to move this node into the other cluster, stop it, empty its data directory and start it again", ErrOtherCluster, own, m.Name, m.Addr, m.Cluster)
 }
 
-// NotifyMerge is part of memberlist.MergeDelegate: it comes before the members of another node
-// are taken, and an error keeps all of them out.
+// NotifyMerge implements memberlist.MergeDelegate. It is called before another node's member list is merged, and an
+// error rejects the whole list.
 func (d *delegate) NotifyMerge(peers []*memberlist.Node) error {
 	var refusal error
 	for _, n := range peers {
 		if n.State == memberlist.StateAlive {
-			refusal = cmp.Or(refusal, d.refuseStranger(n)) // each is noted
+			refusal = cmp.Or(refusal, d.refuseStranger(n)) // continue, so that every foreign node is recorded
 		}
 	}
 	return refusal
 }
 
-// misplaced returns ErrOtherCluster if this node was started to join another cluster than its
-// own: the members that it is to join through belong to that one. It is asked once all that DNS
-// knows have been tried, and again if DNS names the rest later. A node whose cluster has others
-// goes on: they may be down with it, and the addresses have been given to other machines.
+// misplaced returns ErrOtherCluster if this node is the only server of its cluster and its seeds belong to another
+// cluster. It is called after all seeds known from DNS have been tried, and again if DNS later returns the rest. If
+// the node's cluster has other servers, there is no error: they may be down, with their addresses reassigned.
 func (g *Gossip) misplaced(seeds []string) error {
 	foreign := g.local.strangers.among(seeds)
 	if len(foreign) == 0 || !g.cfg.Alone {

@@ -16,39 +16,38 @@ const (
 	changeAddress changeKind = "change the address of"
 )
 
-// change is one step from the Raft configuration to what the members ask for.
+// change is one step that brings the Raft configuration closer to the member list.
 type change struct {
 	kind   changeKind
-	server raft.Server // for changeAddress: with the new address
+	server raft.Server // for changeAddress, this holds the new address
 	reason string
 }
 
-// planInput is all that a plan depends on.
+// planInput holds the inputs of nextChange.
 type planInput struct {
 	local   raft.ServerID
 	servers []raft.Server
 	members []Member // sorted
-	// unseen says since when gossip does not know a server at all.
+	// unseen holds, for each server that is unknown to gossip, the time at which this was first noticed.
 	unseen          map[raft.ServerID]time.Time
 	now             time.Time
 	removeDeadAfter time.Duration
 	minVoters       int
-	// given says that a server was given up on purpose; nil means none.
+	// given reports whether a server was deliberately removed from the cluster. It may be nil.
 	given func(raft.ServerID) bool
-	// minFormat is the log format that a new member must know.
+	// minFormat is the log format that a new member must support.
 	minFormat int
-	// nameOf returns the name of a server that gossip does not know; nil means none.
+	// nameOf returns the name of a server that is unknown to gossip. It may be nil.
 	nameOf func(raft.ServerID) string
 	// silence returns for how long a server is known not to have responded to Raft.
 	silence func(raft.ServerID) time.Duration
 }
 
-// nextChange returns the most urgent step, and false when there is none. One
-// step at a time, each from the configuration that the last one left: so every
-// rule about majorities holds at every step.
+// nextChange returns the most urgent change, or false if none is needed. Each change is planned from the configuration
+// that the previous change produced, so the rules about majorities hold after every step.
 //
-// Removals come first, so that a machine's old identity is out before its new
-// one is in; then addresses; then new members, always without a vote.
+// Removals come first, so that a machine's old identity is removed before its new identity is added. Address changes
+// come next, and new members come last, always as non-voters.
 func nextChange(in planInput) (change, bool) {
 	for _, s := range in.servers {
 		if c, ok := in.removal(s); ok {
@@ -89,20 +88,20 @@ func (in planInput) removal(s raft.Server) (change, bool) {
 	return change{kind: removeServer, server: s, reason: reason}, true
 }
 
-// goneForGood: the identity will not come back soon, or must not come back.
+// goneForGood reports whether a server has left, was deliberately removed, or was replaced, and gives the reason.
 func (in planInput) goneForGood(s raft.Server) (reason string, gone bool) {
 	m, known := in.member(s.ID)
 	switch {
 	case known && m.Status == StatusAlive:
 		return "", false
 	case in.given != nil && in.given(s.ID):
-		return "it was given up", true
+		return "it was deliberately removed from the cluster", true
 	case known && m.Status == StatusLeft:
 		return "it left", true
 	case in.responds(s.ID):
 		return "", false
 	case known && m.Status == StatusReplaced && in.hasNewHeir(m):
-		return "its place was taken by a node with a new identity", true
+		return "it was replaced by a node with a new identity", true
 	}
 	for _, other := range in.members {
 		if other.Status == StatusAlive && !in.configured(other.ID) && raft.ServerAddress(other.RaftAddr) == s.Address {
@@ -110,25 +109,25 @@ func (in planInput) goneForGood(s raft.Server) (reason string, gone bool) {
 		}
 	}
 	if heir, ok := in.successorOfUnseen(s); ok {
-		return fmt.Sprintf("node %s came with its name after it had gone", heir), true
+		return fmt.Sprintf("the new node %s joined with its name after it went down", heir), true
 	}
 	return "", false
 }
 
-// hasNewHeir reports whether a newcomer has taken the place of a member. A server that has moved to
-// its address has not: both are of this cluster, and the other one may come back elsewhere.
+// hasNewHeir reports whether a node outside the Raft configuration has replaced a member. An existing server that has
+// moved to the member's address does not count, because the member may return at another address.
 func (in planInput) hasNewHeir(gone Member) bool {
 	return slices.ContainsFunc(in.members, func(m Member) bool {
 		return m.Status == StatusAlive && !in.configured(m.ID) && succeeds(m, gone)
 	})
 }
 
-// introduced is how long a server must be unknown to gossip before somebody else can have its
-// name: a node that has just started hears of the others within this time.
+// introduced is how long a server must be unknown to gossip before another node may take its name. A node that has
+// just started learns of all live members within this time.
 const introduced = 5 * time.Second
 
-// successorOfUnseen returns the new member that came with the name of a server which was
-// gone already when this node started, so that gossip knows nothing of it.
+// successorOfUnseen returns the ID of a new member that has the name of s, where s is unknown to gossip because it
+// went away before this node started.
 func (in planInput) successorOfUnseen(s raft.Server) (id string, ok bool) {
 	since, unseen := in.unseen[s.ID]
 	if _, known := in.member(s.ID); known || !unseen || in.now.Sub(since) < introduced {
@@ -158,20 +157,19 @@ func (in planInput) longDead(s raft.Server) (reason string, dead bool) {
 	return fmt.Sprintf("dead for %s", away.Round(time.Second)), away >= in.removeDeadAfter && !in.responds(s.ID)
 }
 
-// silentAfter is how long a server must have ignored Raft before gossip's opinion of it counts.
+// silentAfter is how long a server must not have responded to Raft before it may be removed as failed.
 const silentAfter = 2 * time.Second
 
 // responds reports whether a server responds to Raft. Such a server is alive, even if gossip has lost it.
 func (in planInput) responds(id raft.ServerID) bool { return in.silence(id) < silentAfter }
 
-// spare reports whether the cluster can do without a dead server. Below the
-// least number of voters it cannot: a dead voter that returns with its disk may
-// be what makes up the next majority.
+// spare reports whether a dead server can be removed without leaving fewer than minVoters voters. Below that number, a
+// dead voter that returns with its disk may be needed for the next majority.
 func (in planInput) spare(s raft.Server) bool {
 	return s.Suffrage == raft.Nonvoter || in.voters(nil) > in.minVoters
 }
 
-// hasHeir reports whether a new member waits for the name of a server.
+// hasHeir reports whether a live member with the name of s is waiting to be added.
 func (in planInput) hasHeir(s raft.Server) bool {
 	name := in.name(s.ID)
 	return name != "" && slices.ContainsFunc(in.members, func(m Member) bool {
@@ -179,8 +177,7 @@ func (in planInput) hasHeir(s raft.Server) bool {
 	})
 }
 
-// nameKept reports whether a new member has the name of a server that is away for a
-// while: the server gets it back when it returns.
+// nameKept reports whether a new member's name is reserved for a server that is temporarily down.
 func (in planInput) nameKept(m Member) bool {
 	return slices.ContainsFunc(in.servers, func(s raft.Server) bool {
 		if s.ID == raft.ServerID(m.ID) || in.name(s.ID) != m.Name {
@@ -194,7 +191,7 @@ func (in planInput) nameKept(m Member) bool {
 	})
 }
 
-// name returns the name of a server, "" if nobody knows it.
+// name returns the name of a server, or "" if it is unknown.
 func (in planInput) name(id raft.ServerID) string {
 	if m, known := in.member(id); known {
 		return m.Name
@@ -205,8 +202,8 @@ func (in planInput) name(id raft.ServerID) string {
 	return in.nameOf(id)
 }
 
-// majorityWithout reports whether the live voters are a majority of those that
-// remain; otherwise the change could never be committed.
+// majorityWithout reports whether a majority of the voters other than s are alive. If not, the removal of s could
+// never be committed.
 func (in planInput) majorityWithout(s raft.Server) bool {
 	if s.Suffrage == raft.Nonvoter {
 		return true
@@ -226,7 +223,7 @@ func (in planInput) voters(which func(raft.Server) bool) int {
 	return n
 }
 
-// move follows a member that came back with another raft address.
+// move returns the change that updates the Raft address of a server, if it has a new address that is not in use.
 func (in planInput) move(s raft.Server) (change, bool) {
 	m, moved := in.moved(s)
 	if !moved || in.addressTaken(m) {
@@ -237,15 +234,14 @@ func (in planInput) move(s raft.Server) (change, bool) {
 	return change{kind: changeAddress, server: s, reason: reason}, true
 }
 
-// moved returns the live member that a server is, if it has another raft address by now.
+// moved returns the member for s, and reports whether it is alive and announces a different Raft address.
 func (in planInput) moved(s raft.Server) (Member, bool) {
 	m, known := in.member(s.ID)
 	return m, known && m.Status == StatusAlive && m.RaftAddr != "" && raft.ServerAddress(m.RaftAddr) != s.Address
 }
 
-// makeWay is for servers that have exchanged their addresses: the configuration takes each address
-// once only. One of them gets that of its HTTP port for the moment; servers are looked up by
-// identity, whatever stands there.
+// makeWay handles servers that have swapped addresses, since the configuration cannot contain an address twice. It
+// temporarily assigns one server its HTTP address. That is harmless, because connections look up a server's address by ID.
 func (in planInput) makeWay(s raft.Server) (change, bool) {
 	m, moved := in.moved(s)
 	if !moved {
@@ -270,7 +266,7 @@ func (in planInput) addition(m Member) (change, bool) {
 	return change{kind: addNonvoter, server: s, reason: "it joined"}, true
 }
 
-// contested: another live node has the same name or raft address.
+// contested reports whether another live node has the same name or Raft address as m.
 func (in planInput) contested(m Member) bool {
 	return slices.ContainsFunc(in.members, func(other Member) bool {
 		return other.Status == StatusAlive && samePlace(m, other)

@@ -9,31 +9,31 @@ import (
 	"time"
 )
 
-// Prober finds out why a member cannot be joined. Its methods may be called concurrently.
+// Prober finds out why this node cannot join through a member. Its methods may be called concurrently.
 type Prober interface {
-	// Ask returns why the node that listens for gossip at an address does not let this one join,
-	// and what to do; nil if it is not known.
+	// Ask returns an error that explains why the node at the gossip address addr rejects this node, and what to do. It
+	// returns nil if the reason is unknown.
 	Ask(ctx context.Context, addr string) error
-	// Answer serves a connection on which another node asks. The caller closes it.
+	// Answer serves a connection that another node's Ask has opened. The caller closes the connection.
 	Answer(conn net.Conn)
 }
 
 const (
-	// probeByte begins a connection of Ask, and none of memberlist's: it is that of TLS.
+	// probeByte is the first byte of a TLS connection, which Ask uses. memberlist's connections never begin with it.
 	probeByte = 0x16
-	// maxExplained bounds what is remembered of seeds; past it, it is emptied.
+	// maxExplained limits the size of Gossip.explained. When the limit is reached, the map is cleared.
 	maxExplained = 128
-	// probeTimeout bounds a question, and the wait for a connection's first byte.
+	// probeTimeout limits the duration of a probe, and the wait for the first byte of a connection.
 	probeTimeout = 3 * time.Second
 )
 
-// explain logs why the seeds that were tried in vain do not let this node join; the same reason once. It
-// returns the first: what people do about it as a rule helps with the others.
+// explain probes the seeds that this node failed to join, and logs each seed's reason when it changes. It returns the
+// first reason, because fixing that one usually also fixes the others.
 func (g *Gossip) explain(seeds []string) (first string) {
 	if g.cfg.Prober == nil {
 		return ""
 	}
-	if len(g.explained) >= maxExplained { // names have led to many machines
+	if len(g.explained) >= maxExplained { // DNS names can resolve to many addresses over time
 		clear(g.explained)
 	}
 	for _, seed := range seeds {
@@ -53,8 +53,7 @@ func (g *Gossip) explain(seeds []string) (first string) {
 	return first
 }
 
-// refused returns why a node of the join list does not let this one in; empty if none has said so. Any
-// goroutine may call it.
+// refused returns why this node cannot join through its join list, or "" if no reason is known. It is safe for concurrent use.
 func (g *Gossip) refused() string {
 	if why := g.refusal.Load(); why != nil {
 		return *why
@@ -62,8 +61,7 @@ func (g *Gossip) refused() string {
 	return ""
 }
 
-// takeStreams hands memberlist the connections that are for it, and the others to the prober. It
-// ends with the transport's context.
+// takeStreams passes incoming probes to the prober, and all other connections to memberlist. It returns when t.ctx ends.
 func (t *netTransport) takeStreams() {
 	defer t.workers.Done()
 	for {
@@ -109,7 +107,7 @@ func (t *netTransport) takeStream(conn net.Conn) {
 	}
 }
 
-// StreamCh is part of memberlist.Transport.
+// StreamCh implements memberlist.Transport.
 func (t *netTransport) StreamCh() <-chan net.Conn {
 	if t.prober == nil {
 		return t.NetTransport.StreamCh()
@@ -117,7 +115,7 @@ func (t *netTransport) StreamCh() <-chan net.Conn {
 	return t.streams
 }
 
-// Shutdown is part of memberlist.Transport.
+// Shutdown implements memberlist.Transport.
 func (t *netTransport) Shutdown() error {
 	t.cancel()
 	stopped := make(chan struct{})
@@ -129,8 +127,8 @@ func (t *netTransport) Shutdown() error {
 	return err
 }
 
-// discard takes what still arrives until stopped is closed: memberlist's listeners do not end before
-// they have handed on what they hold, and by now there may be no other reader.
+// discard drops incoming connections and packets until stopped is closed. memberlist's listeners cannot stop until
+// their pending items are received, and during a shutdown there may be no other receiver.
 func (t *netTransport) discard(stopped <-chan struct{}) {
 	defer t.workers.Done()
 	for {
@@ -144,7 +142,7 @@ func (t *netTransport) discard(stopped <-chan struct{}) {
 	}
 }
 
-// peekedConn gives back the byte that was read to see what speaks.
+// peekedConn is a connection that replays the first byte, which was read to detect the protocol.
 type peekedConn struct {
 	net.Conn
 	reader io.Reader

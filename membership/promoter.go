@@ -9,8 +9,8 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// settleFactor times the stabilization time is how long a leader and a server must have been healthy before a working
-// arrangement of votes, or the leadership, is changed in that server's favor.
+// settleFactor is the number of stabilization times for which the leader and a server must have been healthy before a
+// vote or the leadership is moved to that server from a healthy one.
 const settleFactor = 3
 
 // promoter tells autopilot which servers should vote; [electorate] has the rules.
@@ -24,7 +24,7 @@ type promoter struct {
 	counted []raft.ServerID
 }
 
-// CalculatePromotionsAndDemotions is part of autopilot.Promoter.
+// CalculatePromotionsAndDemotions implements autopilot.Promoter.
 func (p *promoter) CalculatePromotionsAndDemotions(c *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
 	p.counted = s.Voters
 	e := electorate{maxVoters: p.maxVoters, leaderRegion: p.leaderRegion(), servers: p.candidates(c, s, time.Now())}
@@ -49,14 +49,14 @@ func (p *promoter) candidates(c *autopilot.Config, s *autopilot.State, now time.
 	return servers
 }
 
-// The order in which servers get a vote.
+// These ranks give the order in which servers get a vote, starting with the highest priority.
 const (
 	rankLeader = iota
 	rankHealthyVoter
-	rankShakyVoter // unhealthy, for less than the stabilization time
-	rankStandby    // non-voter, stable
-	rankDeadVoter  // unhealthy for longer
-	rankUnfit      // non-voter, not stable
+	rankShakyVoter // a voter that has been unhealthy for less than the stabilization time
+	rankStandby    // a stable non-voter
+	rankDeadVoter  // a voter that has been unhealthy for at least the stabilization time
+	rankUnfit      // a non-voter that is not stable
 )
 
 func voterRank(server *autopilot.ServerState, c *autopilot.Config, s *autopilot.State, now time.Time) int {

@@ -19,41 +19,37 @@ import (
 )
 
 const (
-	// changeTimeout bounds how long a change waits to be taken up by raft; once
-	// taken up it ends with a commit or with the leadership.
+	// changeTimeout limits the wait for Raft to accept a change. An accepted change has no timeout: it ends when it is
+	// committed or the leadership is lost.
 	changeTimeout = 5 * time.Second
 	// maxChanges bounds the steps of one pass; the next pass does the rest.
 	maxChanges = 64
 )
 
-// MemberSource is where the reconciler learns of members; *Gossip is one.
+// MemberSource supplies the member list to the reconciler. *Gossip implements it.
 type MemberSource interface {
 	Watch() ([]Member, <-chan struct{})
 }
 
-// StatsFetcher asks each server, itself included, how far its Raft log is, and
-// returns the answers that came before ctx ended; see [LocalStats]. A server
-// without an answer counts as unhealthy.
+// StatsFetcher asks every server, including this one, for the progress of its Raft log (see [LocalStats]). It returns
+// the responses that arrive before ctx ends. A server that does not respond counts as unhealthy.
 type StatsFetcher func(ctx context.Context, servers map[raft.ServerID]*autopilot.Server) map[raft.ServerID]*autopilot.ServerStats
 
-// ReconcilerConfig says how Raft's configuration follows the members. Zero
-// numbers and durations take the defaults.
+// ReconcilerConfig configures a Reconciler. Numbers and durations that are zero get their defaults.
 type ReconcilerConfig struct {
 	Raft    autopilot.Raft // a *raft.Raft
 	LocalID raft.ServerID
 	Members MemberSource
 	Stats   StatsFetcher
 	Logger  *slog.Logger
-	// Library takes what autopilot itself logs; nil: nothing does.
+	// Library receives autopilot's own log output. If it is nil, that output is discarded.
 	Library hclog.Logger
 	// RemoveDeadAfter returns how long a server may be dead before it is removed;
 	// nil means ten minutes.
 	RemoveDeadAfter func() time.Duration
-	// Gone says that a server is meant to be gone: it is removed at once. nil
-	// means that none is.
+	// Gone reports whether a server was deliberately removed from the cluster, so that its removal need not wait. It may be nil.
 	Gone func(id raft.ServerID) bool
-	// NameOf returns the name under which a server was last known, for one that gossip
-	// has not seen since this node started; "" if it has none. nil means that none has.
+	// NameOf returns the last known name of a server that gossip has not seen since this node started, or "". It may be nil.
 	NameOf func(id raft.ServerID) string
 	// RegionOf is like NameOf, for the server's region.
 	RegionOf func(id raft.ServerID) string
@@ -63,18 +59,17 @@ type ReconcilerConfig struct {
 	// LeaderRegion returns the preferred region of the leader, in which a voter is kept if possible. nil or an empty
 	// result means that there is no preference.
 	LeaderRegion func() string
-	// Retiring returns the one of two servers that should give up its vote, or "". It may be nil.
+	// Retiring returns the server that should give up its vote in a cluster of two servers, or "". It may be nil.
 	Retiring func() raft.ServerID
-	// MinFormat returns the log format that the cluster writes: a member that
-	// does not know it is kept out. nil means any.
+	// MinFormat returns the cluster's log format. A member that does not support that format is not added. It may be nil.
 	MinFormat func() int
 
 	MaxVoters            int           // default 5
-	MinVoters            int           // a dead voter stays rather than fewer vote; default 3
-	StabilizationTime    time.Duration // healthy this long before it votes, dead this long before it is relieved; default 10 s
-	LastContactThreshold time.Duration // unhealthy without the leader for longer; default 2 s
-	MaxTrailingLogs      uint64        // unhealthy further behind the leader; default 1000
-	Interval             time.Duration // between looks; default 2 s
+	MinVoters            int           // dead voters are kept if fewer voters would remain; default 3
+	StabilizationTime    time.Duration // time until a healthy server gains a vote or a dead one loses it; default 10 s
+	LastContactThreshold time.Duration // a server without leader contact for longer is unhealthy; default 2 s
+	MaxTrailingLogs      uint64        // a server that lags by more log entries is unhealthy; default 1000
+	Interval             time.Duration // time between passes; default 2 s
 }
 
 func (c ReconcilerConfig) withDefaults() ReconcilerConfig {
@@ -109,14 +104,14 @@ func setDefault[T comparable](field *T, value T) {
 	}
 }
 
-// Reconciler keeps Raft's configuration in step with the members. It runs on
-// the leader only; on any other node its changes are refused by Raft.
+// Reconciler keeps the Raft configuration consistent with the member list. It must run on the leader, because Raft
+// refuses changes on any other node.
 type Reconciler struct {
 	cfg    ReconcilerConfig
 	log    *slog.Logger
 	config configLock                  // shared with autopilot
-	unseen map[raft.ServerID]time.Time // used by Run alone
-	heldUp map[string]bool             // newcomers of which the log says why they wait; as unseen
+	unseen map[raft.ServerID]time.Time // see planInput.unseen; used only by Run
+	heldUp map[string]bool             // new members whose wait for a name has been logged; used only by Run
 	began  time.Time                   // when Run was called
 	// state is autopilot's latest view of the servers, or nil unless Run is running.
 	state atomic.Pointer[autopilot.State]
@@ -150,7 +145,7 @@ func (r *Reconciler) Run(ctx context.Context) error {
 		members, changed := r.cfg.Members.Watch()
 		if err := r.pass(ctx, members); err != nil && ctx.Err() == nil {
 			r.log.Warn("cannot add or remove a server, or change which servers vote; trying again", "error", err)
-			changed = nil // at the next tick, not at once
+			changed = nil // retry at the next tick, even if the members change earlier
 		}
 		select {
 		case <-changed:
@@ -161,7 +156,7 @@ func (r *Reconciler) Run(ctx context.Context) error {
 	}
 }
 
-// pass takes steps until the configuration fits the members.
+// pass applies changes until the Raft configuration matches the member list.
 func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 	r.config.lock()
 	defer r.config.unlock()
@@ -210,7 +205,7 @@ func (r *Reconciler) silence(id raft.ServerID) time.Duration {
 	return min(time.Since(r.cfg.LastResponse(id)), time.Since(r.began))
 }
 
-// explain logs once of each newcomer that it waits for its name.
+// explain logs one warning for each new member whose name is reserved for a server that is down.
 func (r *Reconciler) explain(in planInput) {
 	heldUp := make(map[string]bool)
 	for _, m := range in.members {
@@ -219,14 +214,14 @@ func (r *Reconciler) explain(in planInput) {
 		}
 		if heldUp[m.ID] = true; !r.heldUp[m.ID] {
 			r.log.Warn(`a new node waits for the name of a server that is down: if it replaces that server, run "rota node remove NAME"; otherwise give it another --name`,
-				"name", m.Name, "id", m.ID, "address", m.Addr, "until", "the other was dead for "+in.removeDeadAfter.String())
+				"name", m.Name, "id", m.ID, "address", m.Addr, "until", "that server has been down for "+in.removeDeadAfter.String())
 		}
 	}
 	r.heldUp = heldUp
 }
 
-// noteUnseen starts a clock for each server that gossip does not know: after a
-// restart of the leader that is everyone for a moment, and no reason to act.
+// noteUnseen records since when each server has been unknown to gossip. Being unknown is not enough for a removal,
+// because all servers are briefly unknown after the leader restarts.
 func (r *Reconciler) noteUnseen(servers []raft.Server, members []Member, now time.Time) {
 	absent := make(map[raft.ServerID]bool)
 	for _, s := range servers {
@@ -279,9 +274,9 @@ func (r *Reconciler) newAutopilot(ctx context.Context) *autopilot.Autopilot {
 	)
 }
 
-// pilotDelegate is what autopilot asks. Its own clean-up stays off: it removes
-// at once whatever gossip does not know, which after a restart is everyone, and
-// it counts those that might vote, not those that do.
+// pilotDelegate implements autopilot.ApplicationIntegration. It disables autopilot's removal of dead servers for two
+// reasons: autopilot would at once remove all servers that are unknown to gossip, as all are after a restart, and it
+// counts potential voters instead of actual voters.
 type pilotDelegate struct{ r *Reconciler }
 
 func (d pilotDelegate) AutopilotConfig() *autopilot.Config {
@@ -294,8 +289,8 @@ func (d pilotDelegate) AutopilotConfig() *autopilot.Config {
 	}
 }
 
-// FetchServerStats fills in an unhealthy answer for those that gave none;
-// autopilot would otherwise go on believing their last one.
+// FetchServerStats reports the servers that did not respond as unhealthy. Otherwise autopilot would keep using their
+// previous statistics.
 func (d pilotDelegate) FetchServerStats(ctx context.Context, servers map[raft.ServerID]*autopilot.Server) map[raft.ServerID]*autopilot.ServerStats {
 	stats := make(map[raft.ServerID]*autopilot.ServerStats, len(servers))
 	maps.Copy(stats, d.r.cfg.Stats(ctx, servers))
@@ -337,14 +332,13 @@ func nodeStatus(s Status) autopilot.NodeStatus {
 	}
 }
 
-// NotifyState is part of autopilot.ApplicationIntegration. Autopilot never changes a state that it has published.
+// NotifyState implements autopilot.ApplicationIntegration. Autopilot never changes a state that it has published.
 func (d pilotDelegate) NotifyState(s *autopilot.State) { d.r.state.Store(s) }
 
-// RemoveFailedServer is part of autopilot.ApplicationIntegration; with the
-// clean-up off it is never called.
+// RemoveFailedServer implements autopilot.ApplicationIntegration. It is never called, because CleanupDeadServers is false.
 func (d pilotDelegate) RemoveFailedServer(*autopilot.Server) {}
 
-// LocalStats is a node's own answer to the leader's [StatsFetcher].
+// LocalStats returns the statistics that this node reports to the leader's [StatsFetcher].
 func LocalStats(r *raft.Raft) (autopilot.ServerStats, error) {
 	stats := r.Stats()
 	term, err := strconv.ParseUint(stats["last_log_term"], 10, 64)

@@ -7,17 +7,16 @@ import (
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
-// Seed is an entry of a join list, and where it leads now.
+// Seed is an entry of a join list with its resolved addresses.
 type Seed struct {
 	// Name is the IP address or the DNS name.
 	Name string
-	// Addrs are where its gossip is, as ip:port; Err is why a name has none.
+	// Addrs are the gossip addresses as ip:port. Err is the error of the DNS lookup, if any.
 	Addrs []string
 	Err   error
 }
 
-// LookUp returns where a join list leads, which [CheckJoin] has found good. Names are looked up once, all
-// at the same time.
+// LookUp resolves a join list that has passed [CheckJoin]. It looks up all names concurrently, without retries.
 func LookUp(ctx context.Context, join []string, defaultPort int) []Seed {
 	addrs, names, err := parseJoin(join, defaultPort)
 	if err != nil {

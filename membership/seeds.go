@@ -12,18 +12,17 @@ import (
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
-// maxJoinNames bounds the names of a join list: each is looked up by itself.
+// maxJoinNames limits the number of DNS names in a join list, because each needs a separate lookup.
 const maxJoinNames = 32
 
-// joinName is an entry of the join list that is looked up. The port of a service is in its record.
+// joinName is a DNS name in the join list. For an SRV name, the port comes from the record instead.
 type joinName struct {
 	host string
 	port uint16
 }
 
-// CheckJoin returns what is wrong with a join list, and nil if nothing is. An entry is the IP address or
-// DNS name of a member, with or without the port of its gossip, or the name of a service; or several of
-// them, separated by commas. Names are not looked up.
+// CheckJoin validates a join list without resolving names. Each entry is a comma-separated list of IP addresses or DNS
+// names, each with an optional gossip port, or of SRV names.
 func CheckJoin(join []string) error {
 	_, _, err := parseJoin(join, 1)
 	return err
@@ -51,7 +50,7 @@ func parseJoin(join []string, defaultPort int) (seeds []string, names []joinName
 	return seeds, names, nil
 }
 
-// parseSeed reads one entry of a join list: seed is empty if it is a name.
+// parseSeed parses one entry of a join list. It returns an IP address in seed, or a DNS name in name.
 func parseSeed(text string, defaultPort int) (seed string, name joinName, err error) {
 	if ap, err := netip.ParseAddrPort(text); err == nil && ap.Port() != 0 {
 		return ap.String(), joinName{}, nil

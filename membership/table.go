@@ -13,17 +13,16 @@ import (
 // maxGoneMembers bounds how many members that are not alive are remembered.
 const maxGoneMembers = 1024
 
-// table is this node's own copy of the member list. memberlist hands out
-// pointers into its live state, which only its callbacks may read safely, and
-// it forgets the dead after half a minute; so the callbacks copy into here.
+// table is this node's copy of the member list, which memberlist's callbacks update. A copy is needed because only
+// those callbacks may safely read memberlist's nodes, and because memberlist forgets dead nodes after 30 seconds.
 //
 // Every method may be called concurrently. None blocks or calls into memberlist, since
 // memberlist calls them under its own lock.
 type table struct {
 	mu          sync.Mutex
 	members     map[string]Member
-	leaving     map[string]bool      // announced a leave
-	moved       map[string]time.Time // when each last said that it is at another address; see follow
+	leaving     map[string]bool      // the members that have announced that they are leaving
+	moved       map[string]time.Time // when each member last announced a new address; see follow
 	changed     chan struct{}        // closed and replaced at every change
 	forgetAfter time.Duration
 	lastHeard   func(id string) time.Time // see Config.LastHeard; may be nil
@@ -39,7 +38,7 @@ func newTable(forgetAfter time.Duration) *table {
 	}
 }
 
-// snapshot returns the members, sorted, and the channel of the next change.
+// snapshot returns the sorted members, and a channel that is closed at the next change.
 func (t *table) snapshot() ([]Member, <-chan struct{}) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -62,11 +61,11 @@ func (t *table) get(id string) (Member, bool) {
 	return m, ok
 }
 
-// movedFor is how long a node that says that it has moved counts as alive without memberlist's
-// word: that comes once its old address has been dead for a while.
+// movedFor is how long a node that has announced a new address counts as alive without confirmation from memberlist.
+// memberlist accepts the new address only after the old one has been dead for a while.
 const movedFor = 30 * time.Second
 
-// follow records a node that says that it is at another address than memberlist believes.
+// follow records a node's new address, which memberlist has not accepted yet.
 func (t *table) follow(n *memberlist.Node, said meta, now time.Time) {
 	t.alive(n, said, now)
 	t.mu.Lock()
@@ -74,7 +73,7 @@ func (t *table) follow(n *memberlist.Node, said meta, now time.Time) {
 	t.moved[n.Name] = now
 }
 
-// alive records a node that joined or announced something new.
+// alive records that a node has joined or changed its metadata.
 func (t *table) alive(n *memberlist.Node, said meta, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -117,7 +116,7 @@ func (t *table) gone(id string, now time.Time) {
 	defer t.mu.Unlock()
 	m, ok := t.members[id]
 	if at, moved := t.moved[id]; !ok || moved && now.Sub(at) <= movedFor {
-		return // what is dead is its old address
+		return // the node has moved, and only its old address is dead
 	}
 	m.Status, m.Since = StatusFailed, now
 	if t.lastHeard != nil {
@@ -131,7 +130,7 @@ func (t *table) gone(id string, now time.Time) {
 	t.notify()
 }
 
-// expel records as gone the live members that belong to another cluster than the given one.
+// expel marks the live members of clusters other than the given one as gone.
 func (t *table) expel(cluster string, now time.Time) {
 	members, _ := t.snapshot()
 	for _, m := range members {
@@ -141,8 +140,7 @@ func (t *table) expel(cluster string, now time.Time) {
 	}
 }
 
-// forget drops the members that have been gone for long, and the longest gone
-// beyond the bound.
+// forget deletes the members that have been gone for longer than forgetAfter, and the oldest beyond maxGoneMembers.
 func (t *table) forget(now time.Time) {
 	var gone []Member
 	for _, m := range t.members {
