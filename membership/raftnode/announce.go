@@ -13,16 +13,13 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// announcer tells followers at once what has been committed.
+// announcer notifies followers as soon as an entry is committed.
 //
-// Raft itself tells them with the next entries, or when Timings.Commit has passed
-// without any. A short one is most of what an idle cluster does; a long one keeps
-// a follower from work that the log holds for it. So it is long, and what is
-// missing goes out as an append of nothing: behind entry index of the term, which
-// the follower must hold, everything up to index is committed. That is true for
-// ever once this node has committed it in that term, whoever leads meanwhile, and
-// a follower that does not hold the entry refuses. An announcement that is lost
-// costs the wait for the next append.
+// Raft sends the commit index only with the next entries, or after Timings.Commit. A short Timings.Commit would
+// dominate an idle cluster's work, and a long one delays the followers' jobs. It is therefore long, and the announcer
+// sends an empty AppendEntries request that names the committed entry as both the previous entry and the commit index.
+// This is safe even after a change of leader: the entry stays committed, and a follower that lacks it rejects the
+// request. If an announcement is lost, the follower learns of the commit from the next append.
 type announcer struct {
 	raft      *raft.Raft
 	transport raft.Transport
@@ -31,10 +28,10 @@ type announcer struct {
 
 	mu     sync.Mutex
 	next   committed
-	busy   map[raft.ServerID]bool      // an announcement to it is under way
-	behind map[raft.ServerID]time.Time // it lacks entries: left alone until then
+	busy   map[raft.ServerID]bool      // the followers with an announcement in flight
+	behind map[raft.ServerID]time.Time // lagging followers, and until when they get no announcements
 
-	wake chan struct{} // of one
+	wake chan struct{} // has capacity 1
 	quit chan struct{}
 	done sync.WaitGroup
 }
@@ -42,11 +39,10 @@ type announcer struct {
 type committed struct{ index, term uint64 }
 
 const (
-	// soonPause is how long a follower that lacks the entry is given to store it: as
-	// a rule it is a moment slower than the others. It doubles with each refusal.
+	// soonPause is the first delay before an announcement is repeated to a follower that lacks the entry, which is
+	// usually only slightly behind. The delay doubles with each rejection.
 	soonPause = 4 * time.Millisecond
-	// behindPause is how long a follower is left alone that went on lacking it, or
-	// did not answer.
+	// behindPause is how long announcements are suspended for a follower that keeps rejecting them or does not respond.
 	behindPause = time.Second
 )
 
@@ -64,23 +60,21 @@ func newAnnouncer(r *raft.Raft, id raft.ServerID, transport raft.Transport, logg
 	return a
 }
 
-// announcingFSM has each commit announced before the leader applies it, so that the followers apply
-// it at the same time.
+// announcingFSM announces each commit before the leader applies it, so that the followers apply it at the same time.
 type announcingFSM struct {
 	raft.FSM
 	announcer atomic.Pointer[announcer] // nil until raft has started
 }
 
 func (f *announcingFSM) Apply(entry *raft.Log) any {
-	// In this order: a node that leads now, and is then still in the entry's term, leads that term.
+	// The order of the checks matters. If the node leads, and afterwards is still in the entry's term, it leads that term.
 	if a := f.announcer.Load(); a != nil && a.raft.State() == raft.Leader && a.raft.CurrentTerm() == entry.Term {
 		a.committed(entry.Index, entry.Term)
 	}
 	return f.FSM.Apply(entry)
 }
 
-// committed notes an entry that this node has appended, as leader of the term,
-// and has seen committed. It does not block.
+// committed schedules the announcement of a committed entry that this node appended as the leader of term. It does not block.
 func (a *announcer) committed(index, term uint64) {
 	a.mu.Lock()
 	if index > a.next.index {
@@ -90,8 +84,7 @@ func (a *announcer) committed(index, term uint64) {
 	tick.Wake(a.wake)
 }
 
-// close returns when nothing is under way any more. The transport must have been
-// closed, or be about to time out.
+// close waits for the announcements in flight. The transport must have been closed, or be about to time out.
 func (a *announcer) close() {
 	close(a.quit)
 	a.done.Wait()
@@ -107,7 +100,7 @@ func (a *announcer) run() {
 		a.mu.Lock()
 		c := a.next
 		a.mu.Unlock()
-		// Newer entries are on their way and say it as well.
+		// If the log has newer entries, their replication carries the commit index.
 		if a.raft.LastIndex() == c.index {
 			a.announce(c)
 		}
@@ -123,8 +116,8 @@ func (a *announcer) announce(c committed) {
 	}
 }
 
-// claim reports whether a follower may be told now. What it misses because another
-// announcement hangs it learns with the next append.
+// claim marks a follower as busy, or returns false if it is already busy or is lagging. A follower that is skipped
+// learns of the commit from the next append.
 func (a *announcer) claim(id raft.ServerID) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -135,17 +128,16 @@ func (a *announcer) claim(id raft.ServerID) bool {
 	return true
 }
 
-// forgetBehind drops the pauses that are over, those of servers that have left
-// included.
+// forgetBehind deletes the expired entries of a.behind, including those of servers that have left.
 func (a *announcer) forgetBehind(now time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	maps.DeleteFunc(a.behind, func(_ raft.ServerID, until time.Time) bool { return !now.Before(until) })
 }
 
-// tell tells one follower of a commit until it knows, newer entries are on their
-// way, or it proves to be behind. Who leads no more stops: to a follower that seeks
-// votes, each word of a leader is a reason not to.
+// tell announces a commit to one follower, and retries until the follower accepts it, newer entries are appended, or
+// the backoff reaches behindPause. It also stops when this node loses the leadership, because a message from a leader
+// would discourage the follower from starting an election.
 func (a *announcer) tell(s raft.Server, c committed) {
 	err := a.send(s, c)
 	for pause := soonPause; errors.Is(err, errLacksEntry) && pause < behindPause; pause *= 2 {
@@ -170,8 +162,8 @@ func (a *announcer) tell(s raft.Server, c committed) {
 	a.againIfNewer(c)
 }
 
-// errLacksEntry: the follower does not hold the entry yet.
-var errLacksEntry = errors.New("it lacks the entry")
+// errLacksEntry means that the follower has not stored the committed entry yet.
+var errLacksEntry = errors.New("the follower has not stored the entry yet")
 
 func (a *announcer) send(s raft.Server, c committed) error {
 	var resp raft.AppendEntriesResponse
@@ -189,8 +181,7 @@ func (a *announcer) closed() bool {
 	return tick.Closed(a.quit)
 }
 
-// againIfNewer: what was committed while the announcement was under way found
-// the follower busy.
+// againIfNewer wakes the announcer if an entry newer than c was committed while the follower was busy.
 func (a *announcer) againIfNewer(c committed) {
 	if a.next.index == c.index {
 		return

@@ -8,16 +8,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// noBackoffTransport holds the failure of a replication back until the peer can be
-// reached again. Raft waits longer after each failure, up to 10 s, and so would
-// leave a peer that is back after some seconds without entries for as long again.
-// Its heartbeats, which go on beside, show when it is back.
+// noBackoffTransport delays the error of a failed replication until the peer is reachable again. Raft backs off for up
+// to 10 s after repeated failures, so a peer that returns after a few seconds would otherwise wait as long again for
+// entries. The heartbeats, which continue in parallel, show when the peer has returned.
 type noBackoffTransport struct {
 	*countedTransport
 	reachability *reachability
 }
 
-// withoutBackoff wraps a transport of the network; others are as they are.
+// withoutBackoff wraps a network transport in a noBackoffTransport. It returns any other transport unchanged.
 func withoutBackoff(t raft.Transport, serves func(raft.ServerID) bool) raft.Transport {
 	if network, ok := t.(*countedTransport); ok {
 		return &noBackoffTransport{network, newReachability(serves)}
@@ -25,7 +24,7 @@ func withoutBackoff(t raft.Transport, serves func(raft.ServerID) bool) raft.Tran
 	return t
 }
 
-// serves reports whether r, which may not have been started yet, leads the peer.
+// serves reports whether r is the leader and peer is in its configuration. r is nil until Raft has started.
 func serves(r *raft.Raft, peer raft.ServerID) bool {
 	if r == nil || r.State() != raft.Leader {
 		return false
@@ -34,21 +33,21 @@ func serves(r *raft.Raft, peer raft.ServerID) bool {
 	return slices.ContainsFunc(servers, func(s raft.Server) bool { return s.ID == peer })
 }
 
-// AppendEntries is part of raft.Transport.
+// AppendEntries implements raft.Transport.
 func (t *noBackoffTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	return t.reachability.call(id, isHeartbeat(args), func() error {
 		return t.countedTransport.AppendEntries(id, target, args, resp)
 	})
 }
 
-// isHeartbeat is what raft's own transports go by, too.
+// isHeartbeat reports whether a request is a heartbeat, by the same test that the Raft library's transports use.
 func isHeartbeat(r *raft.AppendEntriesRequest) bool {
 	return len(r.Entries) == 0 && r.PrevLogEntry == 0 && r.PrevLogTerm == 0 && r.LeaderCommitIndex == 0
 }
 
-// reachability counts the answered heartbeats of each peer. Safe for concurrent use.
+// reachability counts the successful heartbeats to each peer. It is safe for concurrent use.
 type reachability struct {
-	// serves reports whether this node leads the peer; only then are heartbeats of use.
+	// serves reports whether this node is the peer's leader. If it is not, there is no heartbeat to wait for.
 	serves func(peer raft.ServerID) bool
 
 	mu       sync.Mutex
@@ -59,8 +58,8 @@ func newReachability(serves func(raft.ServerID) bool) *reachability {
 	return &reachability{serves: serves, answered: make(map[raft.ServerID]int)}
 }
 
-// call makes a call. A failed one that is no heartbeat returns when a heartbeat is
-// answered, or when this node does not lead the peer.
+// call sends a request to a peer. If a request other than a heartbeat fails, call does not return until a heartbeat
+// succeeds or this node is no longer the peer's leader.
 func (r *reachability) call(peer raft.ServerID, heartbeat bool, call func() error) error {
 	err := call()
 	switch {
@@ -74,7 +73,7 @@ func (r *reachability) call(peer raft.ServerID, heartbeat bool, call func() erro
 	return err
 }
 
-// waitPoll is how often wait looks.
+// waitPoll is the polling interval of reachability.wait.
 const waitPoll = 10 * time.Millisecond
 
 func (r *reachability) wait(peer raft.ServerID) {

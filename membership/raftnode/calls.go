@@ -13,25 +13,22 @@ import (
 )
 
 const (
-	// maxCalls bounds the calls that wait for raft at one time, each of which
-	// holds a goroutine.
+	// maxCalls limits the number of calls that wait for Raft at the same time. Each of them occupies a goroutine.
 	maxCalls = 1024
-	// enqueueTimeout bounds the wait for raft's main loop when the caller's
-	// context does not.
+	// enqueueTimeout is the longest wait for Raft's main loop to accept a call.
 	enqueueTimeout  = 5 * time.Second
 	transferTimeout = 2 * time.Second
-	// transferStuck is when a transfer that raft believes to be under way is
-	// certainly not: it gives up after two election timeouts by itself.
+	// transferStuck is the time after which a leadership transfer is certainly stuck. Raft normally abandons a transfer
+	// after two election timeouts.
 	transferStuck = 10 * time.Second
 )
 
-// calls counts the calls in flight, so that Shutdown can let raft answer them
-// before it stops: afterwards it never would.
+// calls counts the calls in flight, so that Shutdown can wait for them. Raft never completes a call after it has stopped.
 type calls struct {
 	mu     sync.Mutex
 	n      int
 	closed bool
-	idle   chan struct{} // closed when closed and n == 0
+	idle   chan struct{} // closed once close has been called and no call is in flight
 }
 
 func newCalls() *calls { return &calls{idle: make(chan struct{})} }
@@ -58,7 +55,7 @@ func (c *calls) leave() {
 	}
 }
 
-// close refuses further calls and returns a channel that closes with the last.
+// close rejects further calls, and returns a channel that is closed when all calls in flight have ended.
 func (c *calls) close() <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -71,9 +68,8 @@ func (c *calls) close() <-chan struct{} {
 	return c.idle
 }
 
-// await runs f, which blocks on a future of raft, on a goroutine of its own,
-// because futures take no context. When ctx ends first, f goes on until raft
-// answers and its result is dropped.
+// await runs f, which blocks on a Raft future, in a separate goroutine, because futures do not accept a context. If
+// ctx ends first, f keeps running until Raft responds, and its result is discarded.
 func await[T any](ctx context.Context, c *calls, f func() (T, error)) (T, error) {
 	type result struct {
 		v   T
@@ -100,7 +96,7 @@ func await[T any](ctx context.Context, c *calls, f func() (T, error)) (T, error)
 	}
 }
 
-// enqueueWait is how long raft's main loop may let a call wait.
+// enqueueWait returns how long a call may wait for Raft's main loop to accept it.
 func enqueueWait(ctx context.Context) time.Duration {
 	deadline, ok := ctx.Deadline()
 	if !ok {
@@ -111,8 +107,8 @@ func enqueueWait(ctx context.Context) time.Duration {
 
 // Applied is the result of Apply.
 type Applied struct {
-	Index    uint64 // of the entry
-	Response any    // what FSM.Apply returned
+	Index    uint64 // the log index of the entry
+	Response any    // the result of FSM.Apply
 }
 
 // Apply appends cmd to the log and waits until this node has applied it. A
@@ -130,9 +126,8 @@ func (n *Node) Apply(ctx context.Context, cmd []byte) (Applied, error) {
 	})
 }
 
-// Barrier waits until everything committed before the call has been applied
-// here, and returns the index up to which that surely holds. It fails on a node
-// that does not lead.
+// Barrier waits until this node has applied every entry that was committed before the call, and returns an index up to
+// which the log is applied. It fails unless this node is the leader.
 func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 	wait := enqueueWait(ctx)
 	return await(ctx, n.calls, func() (uint64, error) {
@@ -141,8 +136,7 @@ func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 		if err := n.classify(f.Error()); err != nil {
 			return 0, err
 		}
-		// Raft's barrier is an entry like any other; only its declared type
-		// hides the index.
+		// A barrier is a log entry, so its future has an index, although the declared type does not expose it.
 		if entry, ok := f.(raft.IndexFuture); ok {
 			return entry.Index(), nil
 		}
@@ -150,17 +144,15 @@ func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 	})
 }
 
-// TransferLeadership hands the leadership to the follower that is most up to
-// date, and returns nil when this node no longer leads. It takes at most two
-// seconds on a LAN; on ErrTransferTimeout the leadership may still move. A node whose store
-// has failed is refused at once: raft would wait for the store.
+// TransferLeadership transfers the leadership to the most up-to-date follower, and returns nil once this node is no
+// longer the leader. It takes at most two seconds on a LAN. After ErrTransferTimeout, the transfer may still complete.
+// If the node's store has failed, the call fails at once, because Raft would block on the store.
 func (n *Node) TransferLeadership(ctx context.Context) error {
 	return n.transfer(ctx, n.raft.LeadershipTransfer)
 }
 
-// Bootstrap starts a new cluster with these servers. It is called once in the
-// life of the cluster, on one node; raft.ErrCantBootstrap says that this node
-// has state already.
+// Bootstrap creates a new cluster with the given servers. It is called only when the cluster is first formed, and
+// returns raft.ErrCantBootstrap if this node already has state.
 func (n *Node) Bootstrap(ctx context.Context, servers []raft.Server) error {
 	_, err := await(ctx, n.calls, func() (struct{}, error) {
 		return struct{}{}, n.raft.BootstrapCluster(raft.Configuration{Servers: servers}).Error()
@@ -168,8 +160,7 @@ func (n *Node) Bootstrap(ctx context.Context, servers []raft.Server) error {
 	return err
 }
 
-// Snapshot takes a snapshot now. raft.ErrNothingNewToSnapshot is no failure of
-// the node.
+// Snapshot takes a snapshot now. It may return raft.ErrNothingNewToSnapshot, which is harmless.
 func (n *Node) Snapshot(ctx context.Context) error {
 	_, err := await(ctx, n.calls, func() (struct{}, error) {
 		return struct{}{}, n.raft.Snapshot().Error()
@@ -177,7 +168,7 @@ func (n *Node) Snapshot(ctx context.Context) error {
 	return err
 }
 
-// classify says what an answer of raft means for the entry.
+// classify wraps a Raft error in ErrNotApplied if the entry is certainly not in the log, and otherwise in model.ErrUnknownFate.
 func (n *Node) classify(err error) error {
 	if errors.Is(err, raft.ErrLeadershipTransferInProgress) {
 		n.noteTransfer()
@@ -194,10 +185,9 @@ func (n *Node) classify(err error) error {
 	}
 }
 
-// noteTransfer ends the node when raft has refused every call for too long
-// because of a transfer.
+// noteTransfer records that Raft refused a call because of a leadership transfer, and fails the node if that lasts too long.
 func (n *Node) noteTransfer() {
-	now := time.Since(n.opened) + 1 // never 0, which means none
+	now := time.Since(n.opened) + 1 // add 1, because 0 means that no transfer is in progress
 	if n.transferSince.CompareAndSwap(0, int64(now)) {
 		return
 	}

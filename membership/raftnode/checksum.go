@@ -9,9 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// bbolt has no checksums on its pages, so entries and votes carry their own: an
-// entry at the end of Extensions, which raft stores and nothing here uses
-// otherwise, and a vote behind its value.
+// sumSize is the size of the checksum on each log entry and vote, which is needed because bbolt does not checksum its
+// data pages. It is appended to an entry's Extensions, which rota does not otherwise use, and to a vote's value.
 const sumSize = 4
 
 var (
@@ -29,7 +28,7 @@ func entrySum(l *raft.Log, extensions []byte) uint32 {
 	return crc32.Update(sum, castagnoli, extensions)
 }
 
-// sealEntry returns a copy with the checksum; raft keeps using the original.
+// sealEntry returns a copy of l with a checksum. It does not modify l, which Raft keeps using.
 func sealEntry(l *raft.Log) *raft.Log {
 	sealed := *l
 	sealed.Extensions = make([]byte, 0, len(l.Extensions)+sumSize)

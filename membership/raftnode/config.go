@@ -18,8 +18,7 @@ const (
 	defaultSnapshotInterval  = 30 * time.Second
 	retainSnapshots          = 2
 
-	// maxAppendEntries is the most entries in one group commit and in one
-	// request to a follower.
+	// maxAppendEntries is the maximum number of entries in one group commit, and in one request to a follower.
 	maxAppendEntries = 64
 
 	// SlowDisk is the duration of an fsync above which a node needs longer timings than FastTimings.
@@ -29,66 +28,62 @@ const (
 	maxStallTimeout = 10 * time.Second
 )
 
-// Config describes a node. ID, Transport, FSM, Logger and OnFatal are required,
-// and DataDir unless Stores is given.
+// Config configures a Node. ID, Transport, FSM, Logger and OnFatal are required. DataDir is required unless Stores is set.
 type Config struct {
-	// ID names the node for ever: a UUID kept in the data directory.
+	// ID is the node's permanent identity, a UUID that is stored in the data directory.
 	ID string
-	// Joined is [Owner.Joined].
+	// Joined is true if the node has joined a cluster. See [Owner.Joined].
 	Joined bool
-	// DataDir holds raft.db and snapshots/. It is made if missing.
+	// DataDir holds raft.db and snapshots/. It is created if it does not exist.
 	DataDir string
 	// Transport is closed by Shutdown, and by Open when it fails.
 	Transport raft.Transport
 	FSM       raft.FSM
 	Logger    *slog.Logger
-	// Library takes what raft itself logs; nil: nothing does.
+	// Library receives the Raft library's own log output. If it is nil, that output is discarded.
 	Library hclog.Logger
 	// Timings are the shortest timings that the node uses. They default to FastTimings. See Node.Timings.
 	Timings *Timings
 	// AgreedTimings returns the timings that the cluster has agreed on. It is called concurrently, at least once a
 	// second, and must not block. It may be nil.
 	AgreedTimings func() model.RaftTimings
-	// TrailingLogs is how many entries stay after a snapshot, for followers
-	// that are a little behind. Default 10240.
+	// TrailingLogs is the number of entries that are kept after a snapshot, for lagging followers. The default is 10240.
 	TrailingLogs uint64
-	// SnapshotThreshold is how many entries make a snapshot due. Default 8192.
+	// SnapshotThreshold is the number of new entries after which a snapshot is taken. The default is 8192.
 	SnapshotThreshold uint64
-	// SnapshotInterval is how often that is looked at. Default 30 s.
+	// SnapshotInterval is how often Raft checks SnapshotThreshold. The default is 30 s.
 	SnapshotInterval time.Duration
-	// StallTimeout is how long one write may take before OnFatal is called. The
-	// default is ten times the p99 of the start-up fsyncs, at least 2 s and at
-	// most 10 s: far above what a busy disk does, well below what a person
-	// would wait for a failover.
+	// StallTimeout is how long one write may take before OnFatal is called. The default is ten times the 99th percentile of the
+	// fsyncs measured at startup, limited to between 2 s and 10 s. That tolerates a busy disk and still gives a prompt failover.
 	StallTimeout time.Duration
-	// Stores, when given, replace the files in DataDir: for simulation.
+	// Stores, if not nil, replaces the files in DataDir. Simulations use it.
 	Stores *Stores
-	// OnFatal is called at most once, on a goroutine of its own, when the node
-	// cannot go on. It must end the process; it may call Shutdown.
+	// OnFatal is called at most once, in a separate goroutine, when the node cannot continue. It must terminate the
+	// process, and may call Shutdown first.
 	OnFatal func(error)
 	// OnLeader, if not nil, is called with the leader's ID whenever that may have changed. The ID is empty if no leader is
 	// known. Calls do not overlap, and must not block.
 	OnLeader func(id string)
 }
 
-// Stores are the three stores of raft. They are not closed by the node.
+// Stores holds the three stores that Raft needs. The node does not close them.
 type Stores struct {
 	Log       raft.LogStore
 	Stable    raft.StableStore
 	Snapshots raft.SnapshotStore
 }
 
-// Timings are raft's clocks.
+// Timings holds Raft's timeouts.
 type Timings struct {
-	Heartbeat   time.Duration // follower without contact, before it asks for votes
-	Election    time.Duration // candidate without a result, before it asks again
-	LeaderLease time.Duration // leader without a quorum, before it steps down; at most Heartbeat
-	Commit      time.Duration // quiet leader, before it tells followers again what is committed
-	// Round is the time between two heartbeats of a leader at rest. 0 is the longest: half of LeaderLease.
+	Heartbeat   time.Duration // how long a follower waits without contact before it requests votes
+	Election    time.Duration // how long a candidate waits for a result before it requests votes again
+	LeaderLease time.Duration // how long a leader continues without a quorum; at most Heartbeat
+	Commit      time.Duration // how long an idle leader waits before it resends the commit index
+	// Round is the time between an idle leader's heartbeats. 0 selects the maximum, which is half of LeaderLease.
 	Round time.Duration
 }
 
-// FastTimings suit a LAN and a disk that syncs within 20 ms.
+// FastTimings returns timings for a LAN and a disk that syncs within 20 ms.
 func FastTimings() Timings {
 	return Timings{
 		Heartbeat:   300 * time.Millisecond,
@@ -135,14 +130,13 @@ func (c *Config) raftConfig(notify chan<- bool) *raft.Config {
 	rc.LeaderLeaseTimeout = c.Timings.LeaderLease
 	rc.CommitTimeout = c.Timings.Commit
 	rc.MaxAppendEntries = maxAppendEntries
-	// Group commit works without the buffer: raft takes every sender that waits
-	// at that moment. With it, a command could sit in the buffer past its
-	// deadline, and for ever when the node stops.
+	// Group commit works without a buffered channel, because Raft batches all senders that are waiting. With a buffer, a
+	// command could stay queued past its deadline, or forever if the node stops.
 	rc.BatchApplyCh = false
 	rc.TrailingLogs = c.TrailingLogs
 	rc.SnapshotThreshold = c.SnapshotThreshold
 	rc.SnapshotInterval = c.SnapshotInterval
-	// A removed node waits to be added again; the agent decides whether it ends.
+	// A removed node keeps running so that it can be added again. The agent decides whether to exit.
 	rc.ShutdownOnRemove = false
 	_, hasPreVote := c.Transport.(raft.WithPreVote)
 	rc.PreVoteDisabled = !hasPreVote

@@ -18,16 +18,17 @@ type contacts struct {
 	changed chan struct{}
 }
 
-// contact is the record of one server.
+// contact holds the round-trip times and the latest responses of one server.
 type contact struct {
 	roundTrips roundTrips
 	termContact
 }
 
-// termContact is the part of a server's record that begins anew with each term that this node leads.
+// termContact is the part of a server's record that is reset for each term in which this node is the leader.
 type termContact struct {
 	term uint64
-	// accepted is whether the server has accepted a request. heard is when it last did, or else when the record began.
+	// accepted is true once the server has accepted a request in this term. heard is the time of the latest accepted
+	// request, or the time at which this record was reset if there is none.
 	accepted bool
 	heard    time.Time
 	// inFlight counts the heartbeats in the background, and sent is when the latest of them began.

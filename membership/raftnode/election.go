@@ -10,15 +10,15 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// lastLeader is the latest leader that this node has known. Raft itself forgets it with the first request
-// for a vote, which may come before the proof of its death.
+// lastLeader is the most recent leader that this node has known. Raft forgets the leader at the first vote request,
+// which may arrive before the proof of that leader's death.
 type lastLeader struct {
 	id      string
 	term    uint64
-	contact time.Time // the last one, once raft has forgotten it
+	contact time.Time // the last contact with the leader; valid once Raft has forgotten that leader
 }
 
-// watchLeaders keeps lastLeader from now on. Raft runs already, and may know a leader.
+// watchLeaders starts to keep n.lastLeader up to date. Raft is already running, and may already know a leader.
 func (n *Node) watchLeaders() {
 	none := &lastLeader{}
 	n.lastLeader.Store(none)
@@ -39,7 +39,8 @@ func (n *Node) reportLeader() {
 	n.onLeader(id)
 }
 
-// noteLeader is a filter of raft's observations that passes none: unlike a channel it is never late.
+// noteLeader records a change of leader. It is registered as an observation filter that rejects everything, because
+// Raft calls a filter synchronously, whereas a channel could deliver the change late.
 func (n *Node) noteLeader(o *raft.Observation) bool {
 	change, ok := o.Data.(raft.LeaderObservation)
 	if !ok {
@@ -54,14 +55,14 @@ func (n *Node) noteLeader(o *raft.Observation) bool {
 	return false
 }
 
-// PeerDied takes proof that a peer's process has ended. If that was the leader, this node does not wait for
-// raft's timeout. All voters get the proof at about the same time, and two that stand at once split the
-// vote. So they take turns, in the order of the configuration. The first stands at once. Each further one
-// gives those before it Timings.Election more: they may be slow, or down, or run an older program. It waits
-// half as long if it has refused a candidate, which lacks entries. If all fail, raft's timeouts elect a leader.
+// PeerDied tells the node that a peer's process is proven dead. If that peer was the leader, the node starts an election
+// without waiting for Raft's timeout. All voters get the proof at about the same time, so they take turns in the order of
+// the configuration to avoid a split vote. The first starts at once. Each later voter waits one more Timings.Election, in
+// case the earlier voters are slow, down, or run an older version. A voter waits half as long if it has rejected a candidate
+// whose log was behind. If all of these elections fail, Raft's normal timeouts elect a leader.
 //
-// It returns when this node has stood or need not, or when ctx ends; a request to stand that is under way by then
-// ends with the timeout of the transport at the latest. A wrong proof costs an election, and no safety.
+// PeerDied returns when this node has started an election or no longer needs to, or when ctx ends. A request that is
+// already in flight ends within the transport's timeout. A false proof causes an extra election, but is safe.
 func (n *Node) PeerDied(ctx context.Context, peer string) {
 	turn := turnOf(n.Servers(), raft.ServerID(n.announcer.self.ID), raft.ServerID(peer))
 	last := n.lastLeader.Load()
@@ -81,29 +82,29 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 	}
 }
 
-// undecidedAfter waits, and reports whether this node is then still a follower that knows no leader but the
-// dead one, and has given no vote since its last contact with that.
+// undecidedAfter sleeps for wait, and then reports whether an election is still needed: this node is a follower, knows
+// no leader other than the dead one, and has not voted since its last contact with that leader.
 func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead *lastLeader) bool {
 	if !tick.Sleep(ctx, wait) {
 		return false
 	}
-	// A follower refuses this, but only once raft's main loop is through with a vote that it is storing.
+	// VerifyLeader fails on a follower, but only after Raft's main loop has finished storing any vote in progress.
 	_ = n.VerifyLeader(ctx)
 	leader, _ := n.Leader()
 	last := n.lastLeader.Load()
-	hasVoted := leader == "" && n.raft.LastContact().After(last.contact) // to raft a vote is contact
-	leadsAgain := leader != "" && last.term != dead.term                 // its next process may have been elected by now
+	hasVoted := leader == "" && n.raft.LastContact().After(last.contact) // Raft counts a granted vote as contact
+	leadsAgain := leader != "" && last.term != dead.term                 // the dead leader may have restarted and been elected again
 	return ctx.Err() == nil && n.raft.State() == raft.Follower && last.id == dead.id && !hasVoted && !leadsAgain
 }
 
-// turnOf returns how many voters stand before self when the leader is dead; -1 if self has no vote.
+// turnOf returns the number of voters that start an election before self when the leader is dead, or -1 if self is not a voter.
 func turnOf(servers []raft.Server, self, leader raft.ServerID) int {
 	others := slices.DeleteFunc(slices.Clone(servers), func(s raft.Server) bool { return s.Suffrage != raft.Voter || s.ID == leader })
 	return slices.IndexFunc(others, func(s raft.Server) bool { return s.ID == self })
 }
 
-// stand sends this node the request with which a leader hands the leadership on. It is raft's only way to
-// start an election at once, and the only election in which followers vote although they know a leader.
+// stand starts an election by sending this node the TimeoutNow request of a leadership transfer. That is the only way
+// to make Raft start an election at once, and to make followers vote although they still know a leader.
 func (n *Node) stand() error {
 	self := n.announcer.self
 	n.observed.unplanned.Store(n.raft.CurrentTerm() + 1)

@@ -2,17 +2,16 @@ package raftnode
 
 import "errors"
 
-// Errors of Open. Test for them with errors.Is; the text names the path and
-// says what to do.
+// Open returns errors that wrap these. The full message names the path and the remedy.
 var (
-	// ErrCorrupt means that the files of the node are damaged. The node cannot
-	// be trusted to remember its votes, so it must rejoin as a new one.
+	// ErrCorrupt means that the node's files are damaged. The node may have forgotten its votes, so it must rejoin the
+	// cluster with a new identity.
 	ErrCorrupt = errors.New("raft data is corrupt")
 	// ErrLocked means that another process uses the data directory.
 	ErrLocked = errors.New("data directory is in use by another agent")
 )
 
-// Errors handed to Config.OnFatal. ErrNoSpace also comes from Open.
+// Config.OnFatal receives errors that wrap these. Open can also return ErrNoSpace.
 var (
 	// ErrNoSpace means that the disk is full.
 	ErrNoSpace = errors.New("no space left for the raft log")
@@ -29,22 +28,21 @@ var (
 	ErrTransferStuck = errors.New("leadership transfer is stuck")
 )
 
-// Errors of the calls of a running node.
+// The methods of a running node return errors that wrap these.
 var (
-	// ErrNotApplied means that the command is surely not in the log and never
-	// will be: it is safe to send it again, here or to another node.
+	// ErrNotApplied means that the command is not in the log and never will be, so it is safe to resend it to any node.
 	ErrNotApplied = errors.New("command was not applied")
 	// ErrTransferTimeout means that leadership did not move in time.
 	ErrTransferTimeout = errors.New("leadership transfer timed out")
 	// ErrBusy means that too many calls are waiting for raft.
-	ErrBusy = errors.New("too many calls wait for raft")
+	ErrBusy = errors.New("too many calls are waiting for Raft")
 	// ErrClosed means that Shutdown has begun.
 	ErrClosed = errors.New("raft node is closed")
-	// ErrShutdownTimeout means that raft did not stop in time, which only a
-	// hung disk causes. The store stays open; end the process.
+	// ErrShutdownTimeout means that Raft did not stop in time, which happens only if the disk hangs. The store remains
+	// open, and the caller must terminate the process.
 	ErrShutdownTimeout = errors.New("raft did not stop in time")
 )
 
-// remedy ends every ErrCorrupt, because the person who reads it has to act.
+// remedy is appended to every ErrCorrupt message, to tell the operator how to recover.
 const remedy = "To give up this state, move the directory raft out of the data directory and start the agent, " +
 	"which then joins its cluster as a new node. If it was the only server, restore a backup"

@@ -15,9 +15,8 @@ const (
 	fsyncPageSize = 4096
 )
 
-// MeasureFsync writes and syncs a page of a scratch file that many times, or as often as ctx
-// allows but at least once, and returns the p99. It is also the proof that the directory can be
-// written.
+// MeasureFsync writes and syncs a page of a scratch file the given number of times, and returns the 99th percentile of
+// the durations. It stops early if ctx ends, but always measures once. Success also proves that dir is writable.
 func MeasureFsync(ctx context.Context, dir string, times int) (time.Duration, error) {
 	f, err := os.CreateTemp(dir, "fsync-*.probe")
 	if err != nil {

@@ -13,19 +13,18 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// stallTicks is how many looks of the watchdog a write survives. Ticks are
-// counted, not time: after the process itself was stopped for a while, one tick
-// has passed, so that a thaw is not taken for a hung disk.
+// stallTicks is the number of watchdog ticks after which a write counts as hung. The watchdog counts ticks instead of
+// elapsed time, so that a pause of the whole process, which adds only one tick, is not mistaken for a hung disk.
 const stallTicks = 8
 
-// guard stands between raft and its stores. It times every write, and ends the
-// node when one fails or hangs. One goroutine, run, is its watchdog.
+// guard monitors Raft's writes to its stores. It times every write, and fails the node if a write fails or hangs. The
+// method run is its watchdog goroutine.
 type guard struct {
 	stall   time.Duration
 	logger  *slog.Logger
 	onFatal func(error)
 	latency writeLatency
-	// log is checked around each write. It is nil until the stores have been repaired.
+	// log is checked before and after each write. It is nil until the stores have been repaired.
 	log *logWatch
 	// starting is true while raft.NewRaft runs, on the goroutine that has called Open.
 	starting atomic.Bool
@@ -35,11 +34,11 @@ type guard struct {
 	inflight map[*write]struct{}
 	watching bool  // the watchdog is awake, or has been woken
 	err      error // the first failure; set once
-	installs int   // snapshots since the last stored entry
+	installs int   // the number of snapshots stored since the last log entry
 	entries  uint64
 	bytes    uint64
 
-	wake chan struct{} // of one
+	wake chan struct{} // has capacity 1
 	stop chan struct{}
 	done chan struct{}
 	once sync.Once
@@ -62,7 +61,7 @@ func newGuard(stall time.Duration, logger *slog.Logger, onFatal func(error)) *gu
 	}
 }
 
-// run watches the writes until close. It sleeps while there are none.
+// run watches for hung writes until close is called. It sleeps while no write is in progress.
 func (g *guard) run() {
 	defer close(g.done)
 	for {
@@ -75,8 +74,8 @@ func (g *guard) run() {
 	}
 }
 
-// watch looks at once and then at every tick, until a tick finds no write under way. A busy node so
-// wakes it once in a tick at most, not once for each write.
+// watch checks for hung writes at once and then at every tick, until a tick finds no write in progress. A busy node
+// therefore wakes the watchdog at most once per tick, instead of once per write.
 func (g *guard) watch() {
 	tick := time.NewTicker(g.stall / stallTicks)
 	defer tick.Stop()
@@ -96,7 +95,7 @@ func (g *guard) watch() {
 	}
 }
 
-// keepWatching reports whether a write is under way. If none is, the next one wakes the watchdog.
+// keepWatching reports whether a write is in progress. If not, the next write wakes the watchdog.
 func (g *guard) keepWatching() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -104,8 +103,7 @@ func (g *guard) keepWatching() bool {
 	return g.watching
 }
 
-// oldest counts a tick for every write in flight and returns one that has
-// outlived them.
+// oldest adds a tick to every write in progress, and returns a write that has exceeded stallTicks, or nil.
 func (g *guard) oldest() *write {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -118,12 +116,12 @@ func (g *guard) oldest() *write {
 	return stalled
 }
 
-// close ends the watchdog and releases the goroutines of raft that park holds.
+// close stops the watchdog and releases the Raft goroutines that are blocked in park.
 func (g *guard) close() {
 	g.once.Do(func() { close(g.stop) })
 }
 
-// do runs one write of the store. It refuses after a failure.
+// do performs one write to the store. After any write has failed, it returns that error without writing.
 func (g *guard) do(what string, write func() error) error {
 	w, err := g.begin()
 	if err != nil {
@@ -137,7 +135,7 @@ func (g *guard) do(what string, write func() error) error {
 	return err
 }
 
-// checked runs a write between two checks of the log. The first sees a truncation, which the write could hide by
+// checked runs a write between two checks of the log. The first detects a truncation, which the write could hide by
 // extending the file. The second ensures that the write has reached the file that the next start opens.
 func (g *guard) checked(what string, write func() error) error {
 	if err := g.log.check(); err != nil {
@@ -149,7 +147,7 @@ func (g *guard) checked(what string, write func() error) error {
 	return g.log.check()
 }
 
-// doTimed is do for a write of the given size. The duration of a small write is a sample of the disk's latency.
+// doTimed is like do, but also records the duration as a sample of the disk's latency if the write is small.
 func (g *guard) doTimed(what string, bytes int, write func() error) error {
 	began := time.Now()
 	err := g.do(what, write)
@@ -169,7 +167,7 @@ func (g *guard) begin() (*write, error) {
 	g.inflight[w] = struct{}{}
 	if !g.watching {
 		g.watching = true
-		g.wake <- struct{}{} // never blocks: the watchdog took the last one before it stopped watching
+		g.wake <- struct{}{} // never blocks, because the watchdog emptied the channel before it went idle
 	}
 	return w, nil
 }
@@ -188,8 +186,8 @@ func writeError(what string, err error) error {
 	return fmt.Errorf("%w: %s: %w: the agent must restart, because the contents of the disk are unknown", ErrWriteFailed, what, err)
 }
 
-// fail latches the first failure and reports it. The report has a goroutine of
-// its own because it may shut the node down, which waits for this one.
+// fail records the first failure and calls onFatal. That call runs in a new goroutine, because it may call Shutdown,
+// which waits for the current goroutine.
 func (g *guard) fail(err error) {
 	g.mu.Lock()
 	first := g.err == nil
@@ -210,10 +208,9 @@ func (g *guard) failure() error {
 	return g.err
 }
 
-// park ends the calling goroutine of raft once the node is shut down. Raft
-// panics when it cannot store its term and when it cannot read an entry, which
-// would replace the orderly end that OnFatal has begun with a stack trace.
-// While Raft is starting, park returns instead, and Open recovers from the panic.
+// park blocks the calling Raft goroutine until the node is shut down, and then terminates that goroutine. Otherwise
+// Raft would panic because it cannot store its term or read an entry, and a stack trace would replace the orderly exit
+// that OnFatal has begun. While Raft is starting, park returns instead, and Open recovers from the panic.
 func (g *guard) park() {
 	if g.starting.Load() {
 		return
@@ -222,7 +219,7 @@ func (g *guard) park() {
 	runtime.Goexit()
 }
 
-// noteSnapshot counts a snapshot that was stored; noteEntries forgets them.
+// noteSnapshot counts a stored snapshot, and warns if several arrive without any log entry in between.
 func (g *guard) noteSnapshot() {
 	g.mu.Lock()
 	g.installs++
@@ -233,7 +230,7 @@ func (g *guard) noteSnapshot() {
 	}
 }
 
-// noteEntries counts entries that were stored.
+// noteEntries counts stored entries, and resets the count of snapshots.
 func (g *guard) noteEntries(logs []*raft.Log) {
 	bytes := 0
 	for _, l := range logs {
@@ -242,7 +239,7 @@ func (g *guard) noteEntries(logs []*raft.Log) {
 	g.mu.Lock()
 	g.installs = 0
 	g.entries += uint64(len(logs))
-	g.bytes += uint64(bytes) //nolint:gosec // a length
+	g.bytes += uint64(bytes) //nolint:gosec // a length is not negative
 	g.mu.Unlock()
 }
 

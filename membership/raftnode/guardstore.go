@@ -11,12 +11,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// deleteChunk bounds one transaction of DeleteRange, so that appends get their
-// turn while the log is compacted.
+// deleteChunk is the number of entries that DeleteRange deletes per transaction, so that compaction does not block appends.
 const deleteChunk = 512
 
-// guardedLog is a raft.LogStore. Entries go in with a checksum and come out
-// without.
+// guardedLog is a raft.LogStore that adds a checksum to each entry when it is stored, and verifies it when it is read.
 type guardedLog struct {
 	store raft.LogStore
 	guard *guard
@@ -35,7 +33,7 @@ func (s *guardedLog) GetLog(index uint64, out *raft.Log) error {
 	return err
 }
 
-// read is GetLog without the consequences.
+// read is like GetLog, but returns an error for a damaged entry without failing the node.
 func (s *guardedLog) read(index uint64, out *raft.Log) error {
 	if err := s.store.GetLog(index, out); err != nil {
 		return err
@@ -58,8 +56,8 @@ func (s *guardedLog) StoreLogs(logs []*raft.Log) error {
 	return err
 }
 
-// DeleteRange works in chunks and from the side that leaves no hole when the
-// process ends in between: a prefix from its start, a suffix from its end.
+// DeleteRange deletes in chunks, in an order that leaves no gap in the log if the process crashes. It deletes a prefix
+// from its start, and a suffix from its end.
 func (s *guardedLog) DeleteRange(low, high uint64) error {
 	first, err := s.store.FirstIndex()
 	if err != nil {
@@ -103,7 +101,7 @@ func (s *guardedStable) Set(key, value []byte) error {
 	return err
 }
 
-// Get passes on the "not found" of the store, which raft knows by its text.
+// Get returns the store's "not found" error unwrapped, because Raft recognizes that error by its text.
 func (s *guardedStable) Get(key []byte) ([]byte, error) {
 	sealed, err := s.store.Get(key)
 	if err != nil {
@@ -127,14 +125,13 @@ func (s *guardedStable) GetUint64(key []byte) (uint64, error) {
 	return binary.BigEndian.Uint64(b), nil
 }
 
-// guardedSnapshots is a raft.SnapshotStore that settles the log with each
-// snapshot as it becomes durable.
+// guardedSnapshots is a raft.SnapshotStore that reconciles the log with each snapshot once it is durable. See settle.
 type guardedSnapshots struct {
 	raft.SnapshotStore
 	guard *guard
 	log   *guardedLog
-	cache raft.LogStore // log, behind raft's cache: deletions go through it
-	// stable records the index of each snapshot, while noting is locked.
+	cache raft.LogStore // the cache in front of log, through which deletions must go
+	// stable records the index of each snapshot. The mutex noting serializes those writes.
 	stable *guardedStable
 	noting sync.Mutex
 	// failure is the error of the latest snapshot, or nil if it was written.
@@ -167,7 +164,7 @@ func (s *guardedSnapshots) Create(version raft.SnapshotVersion, index, term uint
 	return &guardedSink{SnapshotSink: sink, store: s, index: index, term: term}, nil
 }
 
-// note records a durable snapshot. The node may be taking one while it receives another.
+// note records the index of a durable snapshot. It locks, because the node may take one snapshot while it receives another.
 func (s *guardedSnapshots) note(index uint64) error {
 	s.noting.Lock()
 	defer s.noting.Unlock()
@@ -202,12 +199,10 @@ func (s *guardedSink) Close() error {
 	return err
 }
 
-// settle brings the log in line with a durable snapshot (index, term). If the
-// log holds that very entry, everything before it agrees and nothing is to do.
-// If it has no such entry, what it holds below may never have been committed
-// and must not be served to others: it goes, since the snapshot covers it. If
-// it holds another entry there, the whole log is on a branch that lost, which
-// raft cannot drop while it runs.
+// settle reconciles the log with a durable snapshot that ends at index and term. If the log has that same entry, all
+// earlier entries match, and nothing changes. If the log has no entry at index, settle deletes the earlier entries:
+// the snapshot covers them, and they may be uncommitted, so they must not be sent to other nodes. If the entry has
+// another term, the whole log has diverged. settle only reports that, because a running Raft cannot discard its log.
 func settle(log *guardedLog, through raft.LogStore, index, term uint64) (diverged bool, err error) {
 	var entry raft.Log
 	switch err := log.read(index, &entry); {

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// latencyWindow is how many writes the median is taken of. It is known once more than half of them are there.
+	// latencyWindow is the number of recent writes from which the median is computed. More than half of them must exist.
 	latencyWindow = 9
 	// maxTimedBytes is the size up to which the duration of a write shows the disk's latency, not its throughput.
 	maxTimedBytes = 256 << 10
@@ -44,7 +44,7 @@ func (w *writeLatency) count() uint64 {
 	return w.writes
 }
 
-// median returns zero while there are too few writes.
+// median returns the median duration of the recent writes, or zero if there have been too few.
 func (w *writeLatency) median() time.Duration {
 	w.mu.Lock()
 	ring := w.ring
@@ -58,7 +58,7 @@ func (w *writeLatency) median() time.Duration {
 func (n *Node) probeSlowDisk(ctx context.Context, store raft.StableStore) {
 	for before := uint64(0); tick.Wait(ctx, probeRounds*n.pacer.round()); before = n.guard.latency.count() {
 		if n.guard.latency.count() == before && n.expectedWrite() > time.Duration(model.FastLogWrite) {
-			// The guard reports a failure.
+			// The error is ignored here, because the guard itself reports a failed write.
 			_ = n.guard.doTimed("probe the disk", 0, func() error { return store.Set(probeKey, sealValue(probeKey, []byte{1})) })
 		}
 	}

@@ -5,27 +5,25 @@ import (
 	"sync"
 )
 
-// Term is one gain of leadership.
+// Term is one continuous period in which this node is the leader.
 type Term struct {
-	// Epoch grows strictly with every gain on this node, across restarts too:
-	// it is at least raft's own term.
+	// Epoch increases each time this node becomes the leader, even across restarts. It is at least Raft's term number.
 	Epoch uint64
-	// Ctx ends when the leadership ends, or the node.
+	// Ctx is cancelled when the node loses the leadership or shuts down.
 	Ctx context.Context
 }
 
-// leadership turns raft's notifications into terms. Raft blocks until each is
-// taken, so none is lost, and run takes them at once, so raft never waits for a
-// reader of terms.
+// leadership converts Raft's leadership notifications into Terms. No notification is lost, because Raft blocks until
+// it is received. The method run receives each at once, so a slow reader of terms never blocks Raft.
 type leadership struct {
 	notify chan bool
-	terms  chan Term // holds the newest unread term, if it still lasts
+	terms  chan Term // holds the current term until it is read or ends
 	stop   chan struct{}
 	done   chan struct{}
 	once   sync.Once
 
 	epoch  uint64
-	cancel context.CancelFunc // of the term that lasts, or nil
+	cancel context.CancelFunc // cancels the current term; nil if there is none
 }
 
 func newLeadership() *leadership {
@@ -37,8 +35,8 @@ func newLeadership() *leadership {
 	}
 }
 
-// run owns all fields below terms. It ends, and closes terms, after close. Before
-// a term begins, and after it has ended, it calls leads.
+// run processes notifications until close is called, and then closes l.terms. Only run uses l.epoch and l.cancel. It
+// calls leads before a term begins and after it has ended.
 func (l *leadership) run(raftTerm func() uint64, leads func(bool)) {
 	defer close(l.done)
 	defer close(l.terms)
@@ -57,16 +55,15 @@ func (l *leadership) run(raftTerm func() uint64, leads func(bool)) {
 	}
 }
 
-// begin starts a term. The number may be read a moment late and be that of a
-// successor; what counts is that it grows.
+// begin starts a term. raftTerm may already belong to a later leader, which is harmless: the epoch only has to increase.
 func (l *leadership) begin(raftTerm uint64) {
 	l.epoch = max(l.epoch+1, raftTerm)
 	ctx, cancel := context.WithCancel(context.Background())
 	l.cancel = cancel
-	l.terms <- Term{Epoch: l.epoch, Ctx: ctx} // never blocks: end emptied it
+	l.terms <- Term{Epoch: l.epoch, Ctx: ctx} // never blocks, because end has emptied the channel
 }
 
-// end cancels the term that lasts and takes it back if nobody has read it.
+// end cancels the current term, and removes it from the channel if it has not been read.
 func (l *leadership) end() {
 	if l.cancel != nil {
 		l.cancel()

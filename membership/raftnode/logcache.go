@@ -6,19 +6,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Bounds of the cache. The library's own has none for bytes, and an entry may have megabytes.
+// These constants limit the log cache. The Raft library's cache has no limit in bytes, although an entry can have megabytes.
 const (
 	cacheEntries = 128
 	cacheBytes   = 1 << 20
 )
 
-// logCache keeps the latest entries of a log. That spares followers that keep up, and the idle leader's look at
-// its last entry, a read of the store.
+// logCache keeps the latest log entries in memory. It avoids reads from the store when the leader replicates to
+// up-to-date followers, and when an idle leader looks up its last entry.
 type logCache struct {
 	raft.LogStore
 
 	mu sync.RWMutex
-	// entries follow each other in the log. The last one is kept however large it is.
+	// entries have consecutive indexes. The newest entry is kept even if it exceeds cacheBytes.
 	entries []*raft.Log
 	bytes   int
 }
@@ -34,7 +34,7 @@ func (c *logCache) GetLog(index uint64, out *raft.Log) error {
 func (c *logCache) cached(index uint64) *raft.Log {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	if len(c.entries) == 0 || index-c.entries[0].Index >= uint64(len(c.entries)) { // an earlier one wraps around
+	if len(c.entries) == 0 || index-c.entries[0].Index >= uint64(len(c.entries)) { // a lower index wraps around
 		return nil
 	}
 	return c.entries[index-c.entries[0].Index]

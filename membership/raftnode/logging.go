@@ -4,12 +4,12 @@ import (
 	"log/slog"
 )
 
-// earlyAnnouncement is how raft warns of an append behind an entry that it does not
-// hold: to a follower that lags a little, every announcement of a commit is one.
+// earlyAnnouncement is Raft's warning that the previous entry of an append is missing. On a follower that lags
+// slightly, every commit announcement causes it.
 const earlyAnnouncement = "failed to get previous log"
 
-// brokenConnections are raft's errors about a connection to a peer. Each reload of an
-// agent breaks some, and raft makes them anew: they are warnings.
+// brokenConnections are Raft's error messages about connections to peers. They are logged as warnings, because every
+// reload of an agent breaks some connections, and Raft reconnects.
 var brokenConnections = map[string]bool{
 	"failed to start pipeline replication to":   true,
 	"failed to appendEntries to":                true,
@@ -22,8 +22,7 @@ var brokenConnections = map[string]bool{
 	"peer has newer term, stopping replication": true,
 }
 
-// LogLevel returns the level at which a line of raft belongs into the log; its own is
-// sometimes too high.
+// LogLevel returns the level at which to log a message from the Raft library, whose own level is sometimes too high.
 func LogLevel(msg string, own slog.Level) slog.Level {
 	switch {
 	case msg == earlyAnnouncement:

@@ -7,22 +7,21 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Messages counts the requests of raft that this node has sent to others, by what
-// they were for. Each has one answer; those that failed are counted too.
+// Messages counts the Raft requests that this node has sent, by purpose. Failed requests are included; responses are not.
 type Messages struct {
-	Appends    uint64 // entries of the log
-	Commits    uint64 // how far the log is committed, and no entries
+	Appends    uint64 // requests with log entries
+	Commits    uint64 // requests with only the commit index
 	Heartbeats uint64
-	Votes      uint64 // asked for, and asked for beforehand
+	Votes      uint64 // requests for votes and pre-votes
 	Snapshots  uint64
 }
 
-// sentMessages is Messages while they are counted.
+// sentMessages holds the atomic counters from which Messages is read.
 type sentMessages struct {
 	appends, commits, heartbeats, votes, snapshots atomic.Uint64
 }
 
-// add counts an append, whichever of its three purposes it has.
+// add counts an AppendEntries request as an append, a heartbeat or a commit.
 func (m *sentMessages) add(r *raft.AppendEntriesRequest) {
 	switch {
 	case len(r.Entries) > 0:
@@ -41,13 +40,13 @@ func (m *sentMessages) read() Messages {
 	}
 }
 
-// countedTransport counts what goes out through a transport of the network.
+// countedTransport counts the requests that are sent through a network transport.
 type countedTransport struct {
 	*raft.NetworkTransport
 	sent *sentMessages
 }
 
-// counted wraps a transport of the network; others are as they are.
+// counted wraps a network transport in a countedTransport. It returns any other transport unchanged.
 func counted(t raft.Transport, sent *sentMessages) raft.Transport {
 	if network, ok := t.(*raft.NetworkTransport); ok {
 		return &countedTransport{network, sent}
@@ -55,25 +54,25 @@ func counted(t raft.Transport, sent *sentMessages) raft.Transport {
 	return t
 }
 
-// AppendEntries is part of raft.Transport.
+// AppendEntries implements raft.Transport.
 func (t *countedTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	t.sent.add(args)
 	return t.NetworkTransport.AppendEntries(id, target, args, resp)
 }
 
-// RequestVote is part of raft.Transport.
+// RequestVote implements raft.Transport.
 func (t *countedTransport) RequestVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
 	t.sent.votes.Add(1)
 	return t.NetworkTransport.RequestVote(id, target, args, resp)
 }
 
-// RequestPreVote is part of raft.WithPreVote.
+// RequestPreVote implements raft.WithPreVote.
 func (t *countedTransport) RequestPreVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
 	t.sent.votes.Add(1)
 	return t.NetworkTransport.RequestPreVote(id, target, args, resp)
 }
 
-// InstallSnapshot is part of raft.Transport.
+// InstallSnapshot implements raft.Transport.
 func (t *countedTransport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
 	t.sent.snapshots.Add(1)
 	return t.NetworkTransport.InstallSnapshot(id, target, args, resp, data)

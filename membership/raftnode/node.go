@@ -19,11 +19,11 @@ import (
 
 const (
 	shutdownTimeout = 5 * time.Second
-	// drainTimeout is how long Shutdown lets raft answer the calls in flight. A
-	// leader without a quorum needs its lease to lapse before it does.
+	// drainTimeout is how long Shutdown waits for the calls in flight. A leader without a quorum fails them only when its
+	// lease expires.
 	drainTimeout = 1500 * time.Millisecond
-	// minDrain is granted even by a Shutdown that must hurry, for the calls that wait for
-	// neither disk nor network: raft drops its queues unanswered when it stops.
+	// minDrain is how long Shutdown waits even if its context has ended, so that calls which need neither the disk nor
+	// the network can finish. When Raft stops, it discards queued calls without responding.
 	minDrain = 5 * time.Millisecond
 )
 
@@ -49,7 +49,7 @@ type Node struct {
 	fsyncP99      time.Duration
 	opened        time.Time
 
-	timings  Timings // the shortest; the library was started with them
+	timings  Timings // the shortest timings, with which the Raft library was started
 	agreed   func() model.RaftTimings
 	inForce  atomic.Pointer[Timings]
 	retiming sync.Mutex
@@ -57,8 +57,7 @@ type Node struct {
 	stopLoops context.CancelFunc
 	loops     sync.WaitGroup
 
-	// transferSince is when, after opened, raft began to refuse writes because
-	// of a transfer; 0 when it does not.
+	// transferSince is when Raft began to refuse writes because of a leadership transfer, relative to opened, or 0.
 	transferSince atomic.Int64
 
 	lastLeader atomic.Pointer[lastLeader] // never nil
@@ -136,8 +135,8 @@ func (n *Node) leadershipChanged(leads bool) {
 	n.contacts.keepOnly(n.Servers())
 }
 
-// start checks the stores and starts raft on them. Raft panics on a log that
-// has a hole, which the check leaves possible only behind a damaged snapshot.
+// start checks the stores and starts Raft. It recovers from Raft's panic on a gap in the log, which can remain after
+// the check only if a snapshot is damaged.
 func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -148,7 +147,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	stable := &guardedStable{store: stores.Stable, guard: n.guard}
 	_, err = repair(log, stable, stores.Snapshots, cfg.owner())
 	if errors.Is(err, ErrNoSpace) {
-		return err // what could not be written is no damage
+		return err // a full disk is not corruption
 	}
 	if err != nil {
 		return corruptError(cfg.DataDir, err)
@@ -210,8 +209,7 @@ func (n *Node) Leader() (id, addr string) {
 // IsLeader reports whether this node believes that it leads.
 func (n *Node) IsLeader() bool { return n.raft.State() == raft.Leader }
 
-// AppliedIndex returns the last index handed to the FSM. The FSM itself may be
-// a moment behind.
+// AppliedIndex returns the last index that Raft has passed to the FSM. The FSM may not have applied that entry yet.
 func (n *Node) AppliedIndex() uint64 { return n.raft.AppliedIndex() }
 
 // CommitIndex returns the last index that this node knows to be committed.
@@ -220,19 +218,17 @@ func (n *Node) CommitIndex() uint64 { return n.raft.CommitIndex() }
 // CurrentTerm returns raft's term.
 func (n *Node) CurrentTerm() uint64 { return n.raft.CurrentTerm() }
 
-// Terms returns the channel on which gains of leadership arrive. It holds only
-// a term that still lasts: one that ended before it was read never appears. It
-// is meant for one reader and is closed by Shutdown.
+// Terms returns a channel that receives a Term each time this node becomes the leader. A term that ends before it is
+// read is dropped. The channel must have only one reader, and is closed by Shutdown.
 func (n *Node) Terms() <-chan Term { return n.leadership.terms }
 
-// Servers returns the members of the Raft configuration as this node knows it, with a vote or without.
+// Servers returns the voters and non-voters in this node's copy of the Raft configuration.
 func (n *Node) Servers() []raft.Server { return n.raft.GetConfiguration().Configuration().Servers }
 
-// Raft returns the library's node, for membership changes. Its Apply, Barrier,
-// VerifyLeader and Shutdown must not be used.
+// Raft returns the underlying raft.Raft, for membership changes. Do not call its Apply, Barrier, VerifyLeader or Shutdown.
 func (n *Node) Raft() *raft.Raft { return n.raft }
 
-// Stats describes the store and the timings.
+// Stats returns the statistics of the store, the counts of sent requests, and the current timings.
 func (n *Node) Stats() Stats {
 	s := n.guard.stats()
 	s.Sent = n.sent.read()
@@ -240,10 +236,8 @@ func (n *Node) Stats() Stats {
 	return s
 }
 
-// Shutdown stops the node and closes its transport and its stores. It takes at
-// most five seconds, or until 5 ms after ctx ends; then it returns ErrShutdownTimeout and
-// the stores stay open, since a write hangs in them. Later calls return what
-// the first did.
+// Shutdown stops the node and closes its transport and its stores. If a write hangs, it gives up after five seconds, or 5 ms
+// after ctx ends; it then returns ErrShutdownTimeout and leaves the stores open. Later calls return the result of the first.
 func (n *Node) Shutdown(ctx context.Context) error {
 	n.shutdown.Do(func() { n.shutdownErr = n.stop(ctx) })
 	return n.shutdownErr
@@ -258,12 +252,11 @@ func (n *Node) stop(ctx context.Context) error {
 	stopped := make(chan error, 1)
 	future := n.raft.Shutdown()
 	go func() {
-		n.loops.Wait() // a probe may hang in the store, like a write of the library
+		n.loops.Wait() // a disk probe can hang in the store, just like Raft's own writes
 		stopped <- future.Error()
 	}()
-	// After a failure goroutines of raft wait in the guard, and it cannot stop
-	// before they are let go. Before one there are none, and the watchdog is
-	// still wanted.
+	// After a failure, Raft cannot stop until the guard releases its parked goroutines. Without a failure, none are
+	// parked, and the watchdog must keep running.
 	if n.guard.failure() != nil {
 		n.guard.close()
 	}
@@ -286,7 +279,7 @@ func (n *Node) stop(ctx context.Context) error {
 	return errors.Join(err, n.closeStores())
 }
 
-// drain refuses new calls and gives those in flight a moment.
+// drain rejects new calls, and waits at most drainTimeout for the calls in flight.
 func (n *Node) drain(ctx context.Context) {
 	idle := n.calls.close()
 	select {
@@ -306,8 +299,7 @@ func (n *Node) drain(ctx context.Context) {
 	}
 }
 
-// closeTransport also frees the pooled connections, which raft's own Close
-// leaves open, so that the peers' ends close too.
+// closeTransport closes a transport and its pooled connections. Raft's own Close leaves those open, also on the peers.
 func closeTransport(t raft.Transport) error {
 	if s, ok := t.(interface{ CloseStreams() }); ok {
 		s.CloseStreams()

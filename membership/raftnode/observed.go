@@ -10,18 +10,18 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// observedTransport is the transport that the library uses. It records the responses of other servers in contacts,
-// and sends heartbeats in a way that suits slow links.
+// observedTransport is the transport that the Raft library uses. It records the responses of other servers in
+// contacts, and overlaps heartbeats on slow links.
 type observedTransport struct {
 	raft.Transport
 	contacts *contacts
-	// slack returns how much longer the leader's lease is than the library's.
+	// slack returns by how much the current leader lease exceeds the lease with which the Raft library was started.
 	slack func() time.Duration
 	// spacing is the shortest time between two heartbeats that overlap.
 	spacing time.Duration
-	// onFar is called after a response that took longer than on a LAN.
+	// onFar is called when the estimated round-trip time to a server is at least farRoundTrip.
 	onFar func()
-	// campaigning reports whether an election that began that long ago is still open.
+	// campaigning reports whether this node is still a candidate in an election that began the given duration ago.
 	campaigning func(time.Duration) bool
 	// unplanned is the latest term in which this node has asked for votes because it had lost its leader.
 	unplanned atomic.Uint64
@@ -31,7 +31,7 @@ type observedTransport struct {
 	background sync.WaitGroup
 }
 
-// AppendEntries is part of raft.Transport.
+// AppendEntries implements raft.Transport.
 func (t *observedTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	if slack := t.slack(); slack > 0 && isHeartbeat(args) {
 		return t.overlapHeartbeat(id, target, args, resp, slack)
@@ -47,13 +47,13 @@ func (t *observedTransport) send(id raft.ServerID, target raft.ServerAddress, ar
 	if err == nil && resp.Term == args.Term {
 		t.contacts.accepted(id, args.Term, checks)
 	}
-	if isHeartbeat(args) { // other requests include a write to the follower's disk
+	if isHeartbeat(args) { // the duration of other requests includes a write to the follower's disk
 		t.measure(id, sent, err)
 	}
 	return err
 }
 
-// RequestVote is part of raft.Transport.
+// RequestVote implements raft.Transport.
 func (t *observedTransport) RequestVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
 	if !args.LeadershipTransfer {
 		t.unplanned.Store(args.Term)
@@ -61,7 +61,7 @@ func (t *observedTransport) RequestVote(id raft.ServerID, target raft.ServerAddr
 	return t.askForVote(id, func() error { return t.Transport.RequestVote(id, target, args, resp) })
 }
 
-// RequestPreVote is part of raft.WithPreVote.
+// RequestPreVote implements raft.WithPreVote.
 func (t *observedTransport) RequestPreVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
 	inner, ok := t.Transport.(raft.WithPreVote)
 	if !ok {
@@ -70,10 +70,10 @@ func (t *observedTransport) RequestPreVote(id raft.ServerID, target raft.ServerA
 	return t.askForVote(id, func() error { return inner.RequestPreVote(id, target, args, resp) })
 }
 
-// askForVote repeats a failed request for as long as its election lasts. The library would wait for the next election,
-// which costs a whole timeout for each pooled connection to a server that has restarted. It also never gets the vote of
-// a server whose disk needs longer than the transport's timeout, because each election needs new writes. Repeating a
-// request is safe: a server gives the same response to the same candidate and term.
+// askForVote retries a failed vote request for as long as the election lasts. The Raft library would wait for the next
+// election, which costs a whole timeout for each pooled connection to a server that has restarted. It would also never
+// get the vote of a server whose disk is slower than the transport's timeout, because each election needs new writes.
+// Retrying is safe, because a server gives the same response to the same candidate and term.
 func (t *observedTransport) askForVote(id raft.ServerID, request func() error) error {
 	began := time.Now()
 	for try := 0; ; try++ {
@@ -93,7 +93,7 @@ func (t *observedTransport) measure(id raft.ServerID, sent time.Time, err error)
 	}
 }
 
-// Close is part of raft.WithClose.
+// Close implements raft.WithClose.
 func (t *observedTransport) Close() error {
 	if inner, ok := t.Transport.(raft.WithClose); ok {
 		return inner.Close()

@@ -16,8 +16,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 )
 
-// Offline is the raft state of a node that does not run. One goroutine may use it; the folder
-// is locked until Close.
+// Offline gives access to the Raft state of a stopped node, and locks its directory until Close. It is not safe for
+// concurrent use.
 type Offline struct {
 	dir    string
 	owner  Owner
@@ -26,16 +26,16 @@ type Offline struct {
 	stable *guardedStable
 	guard  *guard
 	close  func() error
-	newest *raft.SnapshotMeta // nil: there is none
+	newest *raft.SnapshotMeta // nil if there is no snapshot
 }
 
-// Position is how far a node's log goes.
+// Position describes the end of a node's log.
 type Position struct {
-	// Index and Term are those of the last entry, Snapshot is the index of the newest snapshot.
+	// Index and Term identify the last entry. Snapshot is the index of the newest snapshot.
 	Index, Term, Snapshot uint64
-	// Written is when the leader wrote the last entry that holds a command; zero if that is not known.
+	// Written is when the leader appended the last command, or zero if that is unknown.
 	Written time.Time
-	// Servers are those of the last configuration.
+	// Servers lists the servers of the latest Raft configuration.
 	Servers []raft.Server
 }
 
@@ -66,7 +66,7 @@ func openOrCreateOffline(dir string, owner Owner, logger *slog.Logger, library h
 	return o, nil
 }
 
-// settle checks everything that is there, and finds the newest snapshot.
+// settle checks and repairs the stores, and finds the newest snapshot.
 func (o *Offline) settle() (err error) {
 	o.newest, err = repair(o.log, o.stable, o.stores.Snapshots, o.owner)
 	if err != nil && !errors.Is(err, ErrNoSpace) {
@@ -75,8 +75,8 @@ func (o *Offline) settle() (err error) {
 	return err
 }
 
-// Replay brings the state machine to the end of the log, whatever of it was committed: nobody
-// is left who knows.
+// Replay restores the newest snapshot into machine and applies the rest of the log. That includes entries that may be
+// uncommitted, because no quorum remains to tell which were committed.
 func (o *Offline) Replay(machine raft.FSM) (Position, error) {
 	var p Position
 	if o.newest != nil {
@@ -110,16 +110,16 @@ func (o *Offline) Replay(machine raft.FSM) (Position, error) {
 	return p, nil
 }
 
-// BeginAnew makes the node a cluster of its own, with the state of the machine at this position.
-// The snapshot that it writes takes its name at one moment: before that everything is as it was,
-// and after it the next start completes what is left to do.
+// BeginAnew makes the node the only server of a new cluster, whose state is that of machine at the given position. The
+// change takes effect atomically, when the new snapshot is renamed. A crash before that leaves the old state intact,
+// and after a crash later on, the next start finishes the cleanup.
 func (o *Offline) BeginAnew(machine raft.FSM, at Position, self raft.Server) error {
 	term, err := o.stable.GetUint64([]byte("CurrentTerm"))
 	if err != nil {
 		return corruptError(o.dir, err)
 	}
-	// A term that nobody has seen puts the snapshot before all others and contradicts the log,
-	// which is dropped for that. A node may raise its term at any time.
+	// With a new term, the snapshot is newer than all others and contradicts the log, so the log is discarded. It is
+	// always safe for a node to increase its term.
 	term = max(term, at.Term) + 1
 	if err := o.stores.Stable.Set([]byte("CurrentTerm"), sealValue([]byte("CurrentTerm"), binary.BigEndian.AppendUint64(nil, term))); err != nil {
 		return writeError("store the term", err)
@@ -136,7 +136,7 @@ func (o *Offline) writeSnapshot(machine raft.FSM, index, term uint64, self raft.
 		return err
 	}
 	defer snapshot.Release()
-	_, unused := raft.NewInmemTransport(self.Address) // it only encodes the address
+	_, unused := raft.NewInmemTransport(self.Address) // needed only to encode the address
 	defer unused.Close()
 	sink, err := o.stores.Snapshots.Create(1, index, term, raft.Configuration{Servers: []raft.Server{self}}, 1, unused)
 	if err != nil {
@@ -145,7 +145,7 @@ func (o *Offline) writeSnapshot(machine raft.FSM, index, term uint64, self raft.
 	return snapshot.Persist(sink)
 }
 
-// completeAnew drops what belongs to the cluster of before: the log, and older snapshots.
+// completeAnew deletes the log and the snapshots of the previous cluster.
 func (o *Offline) completeAnew() error {
 	if err := o.settle(); err != nil {
 		return err
@@ -165,7 +165,7 @@ func (o *Offline) completeAnew() error {
 	return atomicfile.SyncDir(dir)
 }
 
-// Close lets go of the folder.
+// Close closes the stores and unlocks the directory.
 func (o *Offline) Close() error {
 	o.guard.close()
 	<-o.guard.done

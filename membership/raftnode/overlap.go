@@ -9,18 +9,18 @@ import (
 // maxOverlap bounds the heartbeats in flight to a server that is responding. Each needs a connection.
 const maxOverlap = 6
 
-// overlapHeartbeat handles a heartbeat of the library while the timings in force are longer than Config.Timings.
+// overlapHeartbeat handles a heartbeat from the Raft library while the current timings are longer than Config.Timings.
 //
 // The library has two properties that do not suit slow links. Its leader lease cannot be changed while it runs. And it
 // waits for the response to a heartbeat before it sends the next, so a follower's contacts are a round trip plus a
 // pause apart, and further if TCP has to resend a segment.
 //
-// So the heartbeat is sent in the background, and the library is told at once that it succeeded, provided that the
-// server has really responded within the slack. The library then steps down when the slack and its own lease have
-// passed without a quorum. Followers hear from the leader as often as on a LAN, whatever timings they use.
+// The heartbeat is therefore sent in the background, and success is reported to the library at once, provided that the
+// server has really responded within the slack. A leader without a quorum thus steps down after the slack plus the
+// library's lease. Followers get heartbeats as often as on a LAN, whatever timings they use.
 //
-// The library uses the result of a heartbeat only for its lease and its quorum check, never to commit an entry.
-// Node.VerifyLeader does not rely on either.
+// This is safe because the library uses the result of a heartbeat only for its lease and its quorum check, never to
+// commit an entry. Node.VerifyLeader does not rely on either.
 func (t *observedTransport) overlapHeartbeat(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse, slack time.Duration) error {
 	var result <-chan heartbeatResult
 	recent, send := t.contacts.planHeartbeat(id, args.Term, slack, t.spacing)
@@ -48,7 +48,7 @@ type heartbeatResult struct {
 	err  error
 }
 
-// sendInBackground sends a heartbeat that planHeartbeat has counted. Nobody has to read the result.
+// sendInBackground sends a heartbeat that planHeartbeat has counted. The caller may ignore the returned channel.
 func (t *observedTransport) sendInBackground(id raft.ServerID, target raft.ServerAddress, args raft.AppendEntriesRequest) <-chan heartbeatResult {
 	result := make(chan heartbeatResult, 1)
 	t.mu.Lock()
@@ -74,8 +74,8 @@ func (t *observedTransport) stop() {
 	t.background.Wait()
 }
 
-// planHeartbeat reports whether a server has responded within the slack, and whether to send it a heartbeat now.
-// A server that has not responded lately always gets one, because the caller then waits.
+// planHeartbeat reports whether a server has responded within the slack, and whether to send it a heartbeat now. If it
+// has not responded, send is always true, because the caller then waits for the response.
 func (c *contacts) planHeartbeat(id raft.ServerID, term uint64, slack, spacing time.Duration) (recent, send bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,7 +84,7 @@ func (c *contacts) planHeartbeat(id raft.ServerID, term uint64, slack, spacing t
 		return false, true
 	}
 	limit := maxOverlap
-	if !p.accepted { // a follower writes a new term to its disk for each request that brings it
+	if !p.accepted { // until a follower has stored the new term, each request causes a disk write
 		limit = 1
 	}
 	recent = time.Since(p.heard) < slack

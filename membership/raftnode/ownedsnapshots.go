@@ -9,14 +9,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// snapshotOwner is the file in a snapshot's directory that has the ID of the node that stored it. It is missing in the
-// snapshots of versions before 0.6.0, and may be missing or empty after a crash.
+// snapshotOwner is the file in a snapshot's directory that holds the ID of the node that stored the snapshot. It is
+// missing in snapshots from versions before 0.6.0, and may be missing or empty after a crash.
 const snapshotOwner = "node-id"
 
 var errForeignSnapshot = errors.New("a snapshot belongs to another node")
 
-// ownedSnapshots is a file store that refuses the snapshots of other nodes. One from another cluster would replace this
-// node's state, and cause its log to be deleted.
+// ownedSnapshots is a snapshot store that rejects the snapshots of other nodes. A snapshot from another cluster would
+// replace this node's state, and cause its log to be deleted.
 type ownedSnapshots struct {
 	raft.SnapshotStore
 	dir, owner string
@@ -48,7 +48,8 @@ type ownedSink struct {
 	store ownedSnapshots
 }
 
-// Close also fails if the store has deleted the snapshot at once, because foreign ones seemed newer. Raft then keeps its log.
+// Close completes the snapshot and records its owner. It fails if the store has already pruned the snapshot because
+// those of another node appeared newer. Raft then keeps its log.
 func (s ownedSink) Close() error {
 	if err := s.SnapshotSink.Close(); err != nil {
 		return err

@@ -33,8 +33,8 @@ var errStateLost = errors.New("the log and the vote of this node are missing; if
 // Exists reports whether dir holds a Raft state, and changes nothing. If it does not, the node must take a new identity.
 // stores is Config.Stores.
 //
-// Removing dir is how an operator gives up a state. If dir is there without the log of a node that has joined a
-// cluster, the log may still be found, so the error wraps ErrCorrupt.
+// An operator discards a state by removing dir. If dir exists without a log, and the node has joined a cluster, the
+// log may still be recoverable, so the error wraps ErrCorrupt.
 func Exists(dir string, stores *Stores, joined bool) (bool, error) {
 	found, err := exists(dir)
 	if !found {
@@ -61,7 +61,7 @@ func Exists(dir string, stores *Stores, joined bool) (bool, error) {
 	return false, nil
 }
 
-// exists counts a dangling link, whose target may be on a disk that is not mounted.
+// exists reports whether path exists. A dangling symbolic link counts, because its target may be on an unmounted disk.
 func exists(path string) (bool, error) {
 	_, err := os.Lstat(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -108,7 +108,7 @@ func readValue(store raft.StableStore, key string) ([]byte, error) {
 	return openValue([]byte(key), sealed)
 }
 
-// record stores a value of this package. Unlike Set, it returns after a failure.
+// record stores one of this package's own keys. Unlike Set, it returns an error instead of parking the goroutine.
 func (s *guardedStable) record(key string, value []byte) error {
 	return s.guard.do("store "+key, func() error { return s.store.Set([]byte(key), sealValue([]byte(key), value)) })
 }

@@ -11,38 +11,36 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// leaderPace is how much longer a leader's timeouts are than a follower's. The
-// library sends heartbeats every tenth to fifth of the leader's own timeout, which
-// says nothing to a leader otherwise: twice the time lets a follower miss one and
-// still hear of its leader in time. A follower's own timeout stays, or a
-// new leader would come later. Since answers are rarer, LeaderLease is close to Heartbeat.
+// leaderPace is the factor by which a leader's timeouts exceed a follower's. On a leader, the heartbeat timeout only
+// sets the interval between heartbeats, which is a tenth to a fifth of it. With a factor of 2, a follower can still
+// miss one heartbeat without timing out. Followers keep the shorter timeout, so that failover stays fast. Because
+// responses are less frequent, LeaderLease is close to Heartbeat.
 const leaderPace = 2
 
-// restAfter is how many rounds without a write or a failure bring a leader to rest. It outlasts a try
-// to reach a follower that does not answer.
+// restAfter is the number of rounds without a write or a failure after which a leader is at rest (idle). That takes
+// longer than a request to an unresponsive follower needs to fail.
 const restAfter = 32
 
 // pacer decides when a leader sends heartbeats.
 //
-// Raft sends to each follower at random times, and each is a wake-up of its own. A leader at rest sends
-// to all in one round, at least twice in a lease, when the node wakes anyway. It does so by a quorum check, and
-// makes raft's own timer just too long to run out in between.
+// Raft sends heartbeats to each follower at random times, and each wakes the process. A leader at rest instead sends
+// all heartbeats in one round, at least twice per lease, when the process wakes anyway. The pacer triggers a round
+// with a quorum check, and lengthens Raft's own timer so that it does not fire between rounds.
 //
-// A quorum check passes through raft's main loop, which a write blocks. And raft derives from the same
-// timeout how soon it tries a failed follower again, and how long a transfer may take. So each of these
-// ends the rest; a change of members only once it is written, with raft's own heartbeats until then.
-// The methods may be called concurrently, except close.
+// A write, a failed heartbeat or a leadership transfer ends the rest, because a write blocks quorum checks in Raft's main loop,
+// and because the lengthened timeout would also slow down retries and transfers. A membership change ends the rest only once it
+// is written; until then, Raft's own timer sends the heartbeats. All methods except close are safe for concurrent use.
 type pacer struct {
 	raft    *raft.Raft
-	timings Timings // the shortest, by which a leader always sends
+	timings Timings // the shortest timings, which always determine a leader's heartbeat interval
 
-	stop   context.CancelFunc // ends the rounds of the term
+	stop   context.CancelFunc // stops the rounds of the current term
 	rounds sync.WaitGroup
 
 	mu      sync.Mutex
 	inForce Timings
 	leads   bool
-	quiet   int // rounds since the last write or failure; restAfter at most, which is rest
+	quiet   int // rounds since the last write or failure; stays at restAfter while at rest
 }
 
 func newPacer(r *raft.Raft, timings Timings) *pacer {
@@ -51,10 +49,10 @@ func newPacer(r *raft.Raft, timings Timings) *pacer {
 	return p
 }
 
-// round is the time between two heartbeats at rest.
+// round returns the time between the heartbeats of a leader at rest.
 func (p *pacer) round() time.Duration { return cmp.Or(p.timings.Round, p.timings.LeaderLease/2) }
 
-// lead notes that this node has just begun or ceased to lead.
+// lead records that this node has gained or lost the leadership, and starts or stops the rounds.
 func (p *pacer) lead(leads bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -67,7 +65,7 @@ func (p *pacer) lead(leads bool) {
 	}
 }
 
-// retime sets the timings in force.
+// retime sets the current timings and passes them to Raft.
 func (p *pacer) retime(t Timings) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -75,13 +73,13 @@ func (p *pacer) retime(t Timings) {
 	p.reload()
 }
 
-// close ends the rounds. Raft has been shut down, and lead is not called any more.
+// close stops the rounds. It must be called after Raft has shut down and the last call of lead has returned.
 func (p *pacer) close() {
 	p.stop()
 	p.rounds.Wait()
 }
 
-// wake ends the rest. Raft then sends heartbeats at once.
+// wake takes the leader out of its idle state (rest). Raft then sends heartbeats at once.
 func (p *pacer) wake() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -91,7 +89,7 @@ func (p *pacer) wake() {
 	}
 }
 
-// wakeOnFailure is a filter of raft's observations that passes none.
+// wakeOnFailure calls wake when a heartbeat fails. It is registered as an observation filter that rejects everything.
 func (p *pacer) wakeOnFailure(o *raft.Observation) bool {
 	if _, failed := o.Data.(raft.FailedHeartbeatObservation); failed {
 		p.wake()
@@ -99,15 +97,15 @@ func (p *pacer) wakeOnFailure(o *raft.Observation) bool {
 	return false
 }
 
-// run makes the rounds of one term, until ctx ends.
+// run performs the heartbeat rounds of one term, until ctx ends.
 func (p *pacer) run(ctx context.Context) {
 	for last := p.raft.LastIndex(); tick.Wait(ctx, p.round()); {
-		if index := p.raft.LastIndex(); index != last { // a change of members does not call wake
+		if index := p.raft.LastIndex(); index != last { // detects membership changes, which do not call wake
 			last = index
 			p.wake()
 		}
 		if p.rests() {
-			p.raft.VerifyLeader() // for its heartbeats; the answer is not needed
+			p.raft.VerifyLeader() // called only to send heartbeats; the result is ignored
 		}
 	}
 }
@@ -128,12 +126,12 @@ func (p *pacer) reload() {
 	c := p.raft.ReloadableConfig()
 	c.HeartbeatTimeout, c.ElectionTimeout = p.inForce.Heartbeat, p.inForce.Election
 	if p.leads {
-		c.HeartbeatTimeout = leaderPace * p.timings.Heartbeat // the library's own lease stays that short
+		c.HeartbeatTimeout = leaderPace * p.timings.Heartbeat // the library's lease also stays at its initial length
 		c.ElectionTimeout *= leaderPace
 	}
 	if p.quiet == restAfter {
-		c.HeartbeatTimeout = max(c.HeartbeatTimeout, p.round()*21/2) // raft waits a tenth of it at least
+		c.HeartbeatTimeout = max(c.HeartbeatTimeout, p.round()*21/2) // Raft's timer is at least a tenth of this
 		c.ElectionTimeout = max(c.ElectionTimeout, c.HeartbeatTimeout)
 	}
-	_ = p.raft.ReloadConfig(c) // it has taken the timings, and these are only longer
+	_ = p.raft.ReloadConfig(c) // cannot fail, because Raft has already accepted shorter timings
 }

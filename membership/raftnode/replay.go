@@ -12,10 +12,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// Raft makes a snapshot after so many entries. But one entry may hold a thousand jobs, or a whole backup: a
-// cluster that works at night only would take weeks to get there, and apply all of them again at each start. So a
-// snapshot is also made when applying what came after the last has taken maxReplay. That waits for a lull, in
-// which Apply has taken less than lullReplay within a replayCheck. Under more load raft's own count is soon reached.
+// These constants limit the time that a restart needs to replay the log. Raft takes snapshots by the number of
+// entries, but one entry can hold a thousand jobs or a whole backup, and a quiet cluster may take weeks to reach that
+// number. A snapshot is therefore also taken once Apply has used maxReplay since the last one. It waits for a lull, in
+// which Apply uses less than lullReplay per replayCheck. Under more load, Raft soon reaches its own threshold.
 const (
 	maxReplay   = 2 * time.Second
 	replayCheck = 10 * time.Second
@@ -45,7 +45,7 @@ func (f *timedFSM) Restore(snapshot io.ReadCloser) error {
 	return f.FSM.Restore(snapshot)
 }
 
-// boundReplay calls snapshot when one is due, until ctx ends.
+// boundReplay calls snapshot whenever the replay time has reached maxReplay and the node is quiet, until ctx ends.
 func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Context) (made bool)) {
 	for before, pause := time.Duration(0), replayCheck; ; {
 		if !tick.Sleep(ctx, pause) {
@@ -54,14 +54,14 @@ func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Contex
 		replay := time.Duration(f.replay.Load())
 		pause = replayCheck
 		if replay >= maxReplay && replay-before < lullReplay && !snapshot(ctx) {
-			f.replay.Store(int64(replay)) // raft may refuse after it has asked the FSM
+			f.replay.Store(int64(replay)) // Raft may fail after calling Snapshot, which resets the counter
 			pause = replayRetry
 		}
 		before = replay
 	}
 }
 
-// boundReplay makes those snapshots. It returns a function that stops it, and waits for that.
+// boundReplay starts a goroutine that takes snapshots to limit the replay time. stop ends it and waits for it.
 func (n *Node) boundReplay(fsm *timedFSM) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})

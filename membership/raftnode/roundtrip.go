@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// sampleLife is how long a measured round trip counts.
+// sampleLife is how long a round-trip measurement remains valid.
 const sampleLife = 10 * time.Second
 
 // roundTrips holds the durations of the latest requests to one server, the newest first.
@@ -58,7 +58,7 @@ func (c *contacts) measured(id raft.ServerID, took time.Duration) time.Duration 
 func (c *contacts) quorumRoundTrip(servers []raft.Server, self raft.ServerID) time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	voters, trips := 0, []time.Duration{0} // the first is this node's
+	voters, trips := 0, []time.Duration{0} // the initial 0 is this node's round trip to itself
 	for _, s := range servers {
 		if s.Suffrage != raft.Voter {
 			continue

@@ -12,18 +12,18 @@ const (
 	// transfer continues for as long as the link carries 16 KiB a second.
 	progressBytes = 16 << 10
 	progressTime  = time.Second
-	// maxProgressTime bounds how far progress moves the deadline ahead. It is the time for the kernel's send buffer to
-	// drain, and for how long a connection that breaks during a large transfer delays its replacement.
+	// maxProgressTime limits how far in the future progress can move the deadline. It allows the kernel's send buffer to
+	// drain, and is also the time needed to detect a connection that breaks during a large transfer.
 	maxProgressTime = 8 * time.Second
 )
 
-// progressStream makes the deadline of a large request follow its progress.
+// progressStream extends the deadline of a large request while the request makes progress.
 //
 // The library gives an append one fixed timeout whatever its size. With a round trip of 250 ms and 2% loss, TCP carries
 // about 50 KiB a second, so a large entry would be sent again and again, and block all entries behind it.
 type progressStream struct{ raft.StreamLayer }
 
-// Dial is part of raft.StreamLayer.
+// Dial implements raft.StreamLayer.
 func (s progressStream) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	conn, err := s.StreamLayer.Dial(address, timeout)
 	if err != nil {
@@ -32,7 +32,7 @@ func (s progressStream) Dial(address raft.ServerAddress, timeout time.Duration) 
 	return &progressConn{Conn: conn}, nil
 }
 
-// progressConn is used by one request at a time.
+// progressConn is a connection whose large writes extend its deadline. Only one request uses it at a time.
 type progressConn struct {
 	net.Conn
 	deadline time.Time

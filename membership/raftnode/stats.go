@@ -6,29 +6,28 @@ import (
 	"time"
 )
 
-// statsWindow is how many writes the percentiles look back on.
+// statsWindow is the number of recent writes from which percentiles are computed.
 const statsWindow = 512
 
-// syncsPerWrite: bbolt syncs the pages of a transaction, then the header that
-// makes them valid. (It syncs once more when the file grows, every 16 MiB.)
+// syncsPerWrite is the number of fsyncs in a bbolt transaction: one for the data pages and one for the meta page. It
+// ignores the extra fsync when the file grows, which happens every 16 MiB.
 const syncsPerWrite = 2
 
-// Stats describes the store of a node. Durations of writes include the fsync.
+// Stats holds the statistics of a node. The durations of writes include the fsync.
 type Stats struct {
 	// P99 is the 99th percentile of the last statsWindow writes.
 	P99 time.Duration
-	// Entries and Bytes count what was appended to the log: the data of commands,
-	// without what raft and the store put around it.
+	// Entries and Bytes count the entries appended to the log. Bytes excludes the overhead of Raft and the store.
 	Entries, Bytes uint64
 	// Syncs counts the calls of fdatasync.
 	Syncs uint64
 	// Sent counts raft's requests to other nodes.
 	Sent Messages
-	// Timings are the timings in force.
+	// Timings are the timings that the node currently uses.
 	Timings Timings
 }
 
-// writeTimes is guarded by the mutex of its owner.
+// writeTimes counts writes and keeps their recent durations. guard.mu protects it.
 type writeTimes struct {
 	writes, errors uint64
 	ring           [statsWindow]time.Duration
@@ -50,8 +49,8 @@ func (w *writeTimes) stats() Stats {
 	return s
 }
 
-// percentile takes a sorted slice that is not empty, and rounds up: of twenty
-// samples the 99th percentile is the slowest.
+// percentile returns the pth percentile of a sorted, non-empty slice. It rounds up, so the 99th percentile of twenty
+// samples is the largest.
 func percentile(sorted []time.Duration, p int) time.Duration {
 	i := (len(sorted)*p + 99) / 100
 	return sorted[max(i, 1)-1]
@@ -61,7 +60,7 @@ func percentile(sorted []time.Duration, p int) time.Duration {
 func (n *Node) LastLogTerm() (term uint64) {
 	stats := n.Raft().Stats()
 	for _, key := range []string{"last_log_term", "last_snapshot_term"} {
-		value, _ := strconv.ParseUint(stats[key], 10, 64) // Raft has formatted the number itself
+		value, _ := strconv.ParseUint(stats[key], 10, 64) // cannot fail, because Raft formatted the number
 		term = max(term, value)
 	}
 	return term

@@ -57,8 +57,7 @@ func openStores(dir string, cfg *Config) (func() error, *Stores, error) {
 	return closeAll, &Stores{Log: bolt, Stable: bolt, Snapshots: ownedSnapshots{snaps, filepath.Join(dir, snapshotDir), cfg.ID}}, nil
 }
 
-// lockDir keeps a second agent out before anything is read. The kernel drops
-// the lock with the process.
+// lockDir locks dir against a second agent, before any file is read. The kernel releases the lock when the process exits.
 func lockDir(dir string) (*os.File, error) {
 	path := filepath.Join(dir, lockName)
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
@@ -90,9 +89,8 @@ func corruptError(path string, err error) error {
 	return fmt.Errorf("%w: %s: %w. %s", ErrCorrupt, path, err, remedy)
 }
 
-// openBoltDir opens raft.db in dir, or makes it. It is made beside its name and
-// renamed, so that a file that is empty or cut short is damage and never a
-// first start that was interrupted.
+// openBoltDir opens or creates raft.db in dir. A new file is created under a temporary name and then renamed, so an
+// empty or truncated raft.db always indicates damage, and never an interrupted first start.
 func openBoltDir(dir string, joined bool) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, boltName)
 	found, err := Exists(dir, nil, joined)
@@ -162,8 +160,7 @@ func openBolt(path string) (store *raftboltdb.BoltStore, err error) {
 	return store, nil
 }
 
-// removeTemporary deletes what a snapshot that was cut short left behind; raft
-// never does.
+// removeTemporary deletes the directories of interrupted snapshots, which Raft never cleans up.
 func removeTemporary(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, os.ErrNotExist) {
@@ -182,8 +179,8 @@ func removeTemporary(dir string) error {
 	return nil
 }
 
-// repair checks that the stores belong to owner, and have everything that it has acknowledged. It settles the log with
-// the snapshot from which Raft will start, and returns that snapshot, or nil if there is none.
+// repair checks that the stores belong to owner and contain every entry that the node has acknowledged. It reconciles
+// the log with the snapshot from which Raft will start, and returns that snapshot, or nil if there is none.
 func repair(log *guardedLog, stable *guardedStable, snaps raft.SnapshotStore, owner Owner) (*raft.SnapshotMeta, error) {
 	if err := claim(log, stable, snaps, owner); err != nil {
 		return nil, err
@@ -230,7 +227,7 @@ func newestReadable(snaps raft.SnapshotStore) (*raft.SnapshotMeta, error) {
 	return nil, damage
 }
 
-// startFrom records a snapshot, and drops the entries that do not fit it.
+// startFrom records the index of a snapshot, and deletes the log entries that are inconsistent with it.
 func startFrom(log *guardedLog, stable *guardedStable, snapshot *raft.SnapshotMeta) error {
 	if err := stable.noteSnapshot(snapshot.Index); err != nil {
 		return err

@@ -9,33 +9,33 @@ import (
 )
 
 const (
-	// farRoundTrip is the round trip from which a node lengthens its timeouts without waiting for the cluster to agree.
-	// Below it the default timings elect a leader, and a busy machine on a LAN must not seem far away.
+	// farRoundTrip is the round-trip time at which a node lengthens its timeouts without waiting for the cluster to agree.
+	// Below it, the default timings can elect a leader. It is high enough that a busy machine on a LAN does not reach it.
 	farRoundTrip = 50 * time.Millisecond
 	// maxAllowance bounds how much Extend adds.
 	maxAllowance = 2 * time.Second
-	// retimeRounds is the number of heartbeat rounds between two looks at the agreed timings: one second by default.
+	// retimeRounds is the number of heartbeat rounds between checks of the agreed timings, which is one second by default.
 	retimeRounds = 8
 )
 
 // Timings returns the timings in force on this node. Each is the longest of Config.Timings, the timings that the
 // cluster has agreed on, and the timings that this node's own measurements call for.
 //
-// The last of these let a cluster elect a leader before it has agreed on anything: when it is bootstrapped, while it
-// is upgraded, after a restart, and when its links have become slower or an operator has set too short a timeout.
+// The node's own measurements let a cluster elect a leader when no suitable timings have been agreed: during the bootstrap
+// or an upgrade, after a restart, when the links have become slower, or when an operator has set too short a timeout.
 func (n *Node) Timings() Timings { return *n.inForce.Load() }
 
-// Extend returns a timeout that suits a LAN, lengthened for the links between the voters. The result leaves time to
-// open a connection to another node and to make one request.
+// Extend takes a timeout that suits a LAN and lengthens it according to the latency between the voters. The result
+// leaves time to open a connection to another node and to make one request.
 func (n *Node) Extend(timeout time.Duration) time.Duration {
 	return timeout + min(n.leaseSlack(), maxAllowance)
 }
 
-// leaseSlack is how much longer the leader's lease is than the lease that the library was started with.
+// leaseSlack returns by how much the current leader lease exceeds the lease with which the Raft library was started.
 func (n *Node) leaseSlack() time.Duration { return n.Timings().LeaderLease - n.timings.LeaderLease }
 
-// RoundTrip returns the round trip in which this node reaches a quorum. It is zero on a LAN, and unless this node leads:
-// the few requests of a candidate mostly include the time to open a connection.
+// RoundTrip returns the round-trip time that this node needs to reach a quorum, or zero on a LAN. It is also zero
+// unless this node is the leader, because a candidate's few measurements mostly include the time to connect.
 func (n *Node) RoundTrip() time.Duration {
 	if !n.IsLeader() {
 		return 0
@@ -54,7 +54,7 @@ func (n *Node) ownRoundTrip() time.Duration {
 // LogWrite returns the median duration of this node's latest small writes, or zero if there have been too few.
 func (n *Node) LogWrite() time.Duration { return n.guard.latency.median() }
 
-// expectedWrite is LogWrite, or until that is known, an estimate from the measurement at the start.
+// expectedWrite returns LogWrite or, until that is known, an estimate from the fsyncs measured at startup.
 func (n *Node) expectedWrite() time.Duration {
 	if d := n.LogWrite(); d > 0 {
 		return d

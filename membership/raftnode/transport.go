@@ -9,16 +9,15 @@ import (
 )
 
 const (
-	// transportPool keeps the connections for overlapping heartbeats, an append and an announcement.
+	// transportPool is the number of pooled connections per peer: enough for the overlapping heartbeats, an append and an
+	// announcement.
 	transportPool    = maxOverlap + 2
 	transportTimeout = 2 * time.Second
 )
 
-// NewTransport returns raft's network transport over stream, with the settings
-// that a node needs. The timeout (0: 2 s) bounds a request, so it also bounds
-// how long a connection that died in a partition delays the recovery; a large request
-// gets more time while it makes progress. addresses says where each server is, whatever address the
-// configuration has; nil leaves them as they are there.
+// NewTransport returns Raft's network transport over stream. timeout (default 2 s) limits each request, and therefore
+// also how long a connection that a partition has broken can delay the recovery. A large request gets more time while
+// it makes progress. addresses, if not nil, overrides the server addresses in the Raft configuration.
 func NewTransport(stream raft.StreamLayer, addresses raft.ServerAddressProvider, library hclog.Logger, timeout time.Duration) *raft.NetworkTransport {
 	if timeout == 0 {
 		timeout = transportTimeout
@@ -29,8 +28,7 @@ func NewTransport(stream raft.StreamLayer, addresses raft.ServerAddressProvider,
 		MaxPool:               transportPool,
 		Timeout:               timeout,
 		Logger:                cmp.Or(library, hclog.NewNullLogger()),
-		// One at a time: with pipelining a follower whose store failed once can
-		// stay stuck for good.
+		// Pipelining is disabled, because it can leave a follower permanently stuck after one failure of its store.
 		MaxRPCsInFlight: 1,
 	})
 }

@@ -14,20 +14,20 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// How often an idle node checks its log, and how often any node checks its newest snapshot.
+// These are the intervals at which an idle node checks its log, and at which every node checks its newest snapshot.
 const (
 	logCheckEvery      = 2 * time.Second
 	snapshotCheckEvery = 10 * time.Second
 )
 
-// logWatch notices that the open log is no longer what the next start would find. bbolt keeps writing to a file that
-// has been deleted, so the node would otherwise acknowledge entries that are on no disk.
+// logWatch detects that the open log file was deleted, replaced, truncated or overwritten. bbolt keeps writing to a
+// deleted file, so the node would otherwise acknowledge entries that the next start cannot find.
 type logWatch struct {
 	path   string
 	owner  string
 	stable raft.StableStore
 	opened fs.FileInfo  // nil for stores in memory
-	size   atomic.Int64 // a size that the file has had; bbolt never shrinks it
+	size   atomic.Int64 // the size at a previous check; bbolt never shrinks the file
 }
 
 func newLogWatch(cfg Config, stable raft.StableStore) (*logWatch, error) {
@@ -40,8 +40,8 @@ func newLogWatch(cfg Config, stable raft.StableStore) (*logWatch, error) {
 	return w, err
 }
 
-// check returns an error that wraps ErrCorrupt if the log has been damaged. It is safe for concurrent use, and
-// a nil logWatch finds nothing.
+// check returns an error that wraps ErrCorrupt if the log has been damaged. It is safe for concurrent use, and returns
+// nil if w is nil.
 func (w *logWatch) check() error {
 	if w == nil {
 		return nil
@@ -49,7 +49,7 @@ func (w *logWatch) check() error {
 	if err := w.checkFile(); err != nil {
 		return err
 	}
-	// A copy over the open file keeps its inode.
+	// Copying another log over the open file does not change the inode, so also check the recorded owner.
 	if owner, _ := readValue(w.stable, ownerKey); string(owner) != w.owner {
 		return w.damaged("overwritten")
 	}
@@ -80,7 +80,7 @@ func (w *logWatch) damaged(how string) error {
 	return corruptError(w.path, errors.New("the file was "+how+" while the agent was running"))
 }
 
-// watchLog stops a node whose log is damaged while it has nothing to write. It returns when ctx ends.
+// watchLog periodically checks the log until ctx ends, so that damage also stops a node that is not writing.
 func (n *Node) watchLog(ctx context.Context) {
 	for tick.Wait(ctx, logCheckEvery) {
 		if err := n.guard.log.check(); err != nil {
@@ -111,7 +111,7 @@ func (n *Node) keepSnapshot(ctx context.Context, dir string) {
 
 // newestIsLost reports whether the files of the newest snapshot are missing or have the wrong size.
 func (s *guardedSnapshots) newestIsLost(dir string, list []*raft.SnapshotMeta) bool {
-	index, _ := s.stable.snapshotIndex() // the next start reports a damaged record
+	index, _ := s.stable.snapshotIndex() // ignore the error, which the next start will report
 	if index == 0 {
 		return false
 	}
