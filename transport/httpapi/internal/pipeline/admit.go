@@ -44,7 +44,7 @@ func (a *Pipeline) admit(w http.ResponseWriter, r *http.Request, need auth.Role)
 	return a.Guard.Admit(r, need)
 }
 
-// noteRefusedCall reports the refusal of a call to a job, if the caller has or had the right to that job.
+// noteRefusedCall reports a refused request to start a job, if the caller is or was authorized for that job.
 func (a *Pipeline) noteRefusedCall(r *http.Request, need auth.Role, caller *auth.Caller, refusal error) {
 	if refusal == nil || need != auth.Callers || a.cfg.CallRefused == nil {
 		return
@@ -64,7 +64,7 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 	if err := cmp.Or(caller.MayRead(r), a.checkClient(r)); err != nil {
 		return err
 	}
-	if a.forwarded(r) { // the first node has applied the limits
+	if a.forwarded(r) { // the forwarding node has already applied the limits
 		return h(w, r)
 	}
 	token := caller.UsedToken()
@@ -86,8 +86,8 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 	return h(w, r)
 }
 
-// forwarded reports whether another node has passed the request on. In an open cluster anyone can claim that, but
-// there anyone can also omit the token.
+// forwarded reports whether another node has forwarded the request. In an open cluster, any client can forge the
+// header. That gains nothing, because such a client could also omit its token.
 func (a *Pipeline) forwarded(r *http.Request) bool {
 	return transport.FromNode(r) || !a.Guard.Access.Required() && r.Header.Get(transport.ForwardedHeader) != ""
 }
@@ -100,7 +100,7 @@ func (a *Pipeline) rateOf(caller *auth.Caller, token *model.Token) int {
 	return cmp.Or(token.Rate, a.Store.Settings().TokenRate)
 }
 
-// Take takes one of the slots for a request. A caller that is not an admin gets only a share of them.
+// Take acquires one of slots for a request. A caller that is not an admin may hold only a share of the slots.
 func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), err error) {
 	if caller := auth.CallerOf(r); caller.Limited() {
 		return a.shares.Take(slots, caller.Subject())

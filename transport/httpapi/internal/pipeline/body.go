@@ -15,7 +15,7 @@ import (
 func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		size := r.ContentLength
-		if size < 0 { // the client has not announced it
+		if size < 0 { // the request has no Content-Length
 			head, err := io.ReadAll(io.LimitReader(r.Body, limits.SmallBody+1))
 			if err != nil {
 				return decode.BodyError(err)
@@ -34,8 +34,8 @@ func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	}
 }
 
-// OnlySmallBodies is for routes that need no large body. Their requests take no slot, so that neither a stream nor a
-// caller without a credential can hold one.
+// OnlySmallBodies limits the request body to limits.SmallBody, for routes that need no more. These requests take no
+// body slot, so neither a long stream nor an unauthenticated caller can occupy one.
 func OnlySmallBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if r.ContentLength != 0 {
@@ -47,7 +47,7 @@ func OnlySmallBodies(h respond.Handler) respond.Handler {
 	}
 }
 
-// withHead returns a copy of a request whose body begins again with the bytes that were read from it.
+// withHead returns a copy of r whose body yields head, which was already read from r.Body, and then the rest.
 func withHead(r *http.Request, head []byte) *http.Request {
 	whole := *r
 	whole.Body = struct {
@@ -57,7 +57,8 @@ func withHead(r *http.Request, head []byte) *http.Request {
 	return &whole
 }
 
-// Parsing calls parse once the caller has a slot for it. Even a short job file can take much memory to evaluate.
+// Parsing waits for a parser slot and then calls parse. Parsers are limited because evaluating even a short job file
+// can take a lot of memory.
 func (a *Pipeline) Parsing(r *http.Request, parse func()) error {
 	release, err := a.awaitSlot(r, a.Limits.Parsers)
 	if err != nil {

@@ -12,10 +12,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
-// ErrNodeGone means that the node that holds a log is unreachable.
+// ErrNodeGone means that the node that stores an attempt's output is unreachable.
 var ErrNodeGone = errors.New("the node that holds the log is gone")
 
-// target is the node that a request is passed on to, and how that failed.
+// target holds the address to which PassTo forwards a request, and the error if forwarding fails.
 type target struct {
 	addr string
 	err  error
@@ -28,8 +28,7 @@ func targetOf(r *http.Request) *target {
 	return t
 }
 
-// Target names the node that a request is to be passed on to: the Resolve of
-// Config.ForwardNode.
+// Target returns the address to which PassTo forwards a request. It is the Resolve function of Config.ForwardNode.
 func Target(r *http.Request) (addr string, ok bool) {
 	if t := targetOf(r); t != nil {
 		return t.addr, true
@@ -37,8 +36,8 @@ func Target(r *http.Request) (addr string, ok bool) {
 	return "", false
 }
 
-// PassTo has another node answer a request for a log that it holds, by a path between nodes.
-// The error is as that of forwardLog.
+// PassTo forwards a request for output to the node that stores it, at the internal URL held. If that node is
+// unreachable or lacks the output, PassTo writes no response and returns ErrNodeGone or model.ErrNotFound.
 func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.Slots, node *model.Node, held *url.URL) error {
 	release, err := a.Take(r, limit)
 	if err != nil {
@@ -50,7 +49,7 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 	to := &target{addr: transport.IdentifiedAddr(node.ID, node.HTTPAddr)}
 	out := r.Clone(context.WithValue(ctx, targetKey{}, to))
 	out.URL = held
-	out.Header.Del("Authorization") // the other node takes this one's word
+	out.Header.Del("Authorization") // the other node trusts this node's authorization check
 	out.Header.Del("Cookie")
 	answer := &missWriter{ResponseWriter: w, header: http.Header{}}
 	a.cfg.ForwardNode.ServeHTTP(answer, out)
@@ -64,8 +63,8 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 	return missErrors[answer.status]
 }
 
-// ReportGone is for the handlers of requests from PassTo. If err wraps ErrNodeGone, it responds so that PassTo returns
-// that error too. It returns any other error.
+// ReportGone is used by the handlers that serve requests from PassTo. If err wraps ErrNodeGone, it responds with
+// status 410, which PassTo converts back to that error. It returns any other error unchanged.
 func ReportGone(w http.ResponseWriter, err error) error {
 	if !errors.Is(err, ErrNodeGone) {
 		return err
@@ -74,11 +73,11 @@ func ReportGone(w http.ResponseWriter, err error) error {
 	return nil
 }
 
-// missErrors has the errors for the statuses with which a node reports that it cannot serve a log.
+// missErrors maps the HTTP statuses with which a node reports missing output to their errors.
 var missErrors = map[int]error{http.StatusNotFound: model.ErrNotFound, http.StatusGone: ErrNodeGone}
 
-// missWriter passes a response on, unless its status is 404 or 410. Such a response is discarded, so that the caller
-// can give another.
+// missWriter relays a response, unless its status is 404 or 410. It discards such a response, so that the caller of
+// PassTo can write a different one.
 type missWriter struct {
 	http.ResponseWriter
 	header http.Header
@@ -109,7 +108,7 @@ func (w *missWriter) Write(b []byte) (int, error) {
 	return w.ResponseWriter.Write(b)
 }
 
-// FlushError implements what http.ResponseController looks for.
+// FlushError implements flushing for http.ResponseController.
 func (w *missWriter) FlushError() error {
 	if w.status == 0 || missErrors[w.status] != nil {
 		return nil
@@ -117,14 +116,15 @@ func (w *missWriter) FlushError() error {
 	return http.NewResponseController(w.ResponseWriter).Flush()
 }
 
-// Ended returns how a stream of the lasting context ctx failed. One that this node ends
-// because it stops or the caller's access has ended, or whose client is gone, must not look whole.
+// Ended returns the error to report for a stream that failed with err. ctx is the stream's context from Guard.Lasting.
+// If the node is stopping, the caller's access has ended or the client has disconnected, the response must not appear
+// complete, so Ended returns the cause or aborts the response.
 func Ended(ctx context.Context, r *http.Request, err error) error {
 	switch {
 	case ctx.Err() == nil:
 		return err
 	case r.Context().Err() == nil:
-		return context.Cause(ctx) // which is answered, or cuts off an answer that has begun
+		return context.Cause(ctx) // sent to the client, or aborts a response that has begun
 	default:
 		Cut(r)
 		return nil

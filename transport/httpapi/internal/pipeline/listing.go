@@ -22,11 +22,11 @@ type Listing[Row, Item any] struct {
 	Key func(*Row) []string
 	// Namespaced means that the request selects a namespace, which is the first part of a key.
 	Namespaced bool
-	// Item returns a row as the API shows it, and its value for [Reply.Newest].
+	// Item returns the API representation of a row, and the index of the row's last change for [Reply.Newest].
 	Item func(*fsm.View, *Row) (Item, uint64)
 }
 
-// Read returns the reader of the page that a request selects.
+// Read returns a Reader for the page that a request selects.
 func (l Listing[Row, Item]) Read(r *http.Request) (Reader, error) {
 	namespace, badNamespace := decode.NamespaceFilter(r.URL.Query())
 	if !l.Namespaced {

@@ -21,23 +21,19 @@ import (
 // Cluster tells the pipeline where a request must be served and how current this replica is. Its
 // methods must be safe for concurrent use.
 type Cluster interface {
-	// IsLeader reports whether this node takes writes: it leads, and has applied
-	// everything that was committed before its term.
+	// IsLeader reports whether this node accepts writes: it is the leader, and has applied every entry from earlier terms.
 	IsLeader() bool
 	// AwaitFounded waits until the first leader has finished setting up a new cluster.
 	AwaitFounded(ctx context.Context)
 	// NoLeader is described at health.Cluster.
 	NoLeader() health.NoLeader
-	// ReadIndex is called on the leader. It returns an index such that a replica
-	// which has applied it shows every write that was acknowledged before the
-	// call: it notes the commit index and then has a quorum confirm that this
-	// node still leads. An error wraps transport.ErrNoLeader or ctx's.
+	// ReadIndex returns a log index that covers every write acknowledged before the call. It must be called on the leader, which
+	// reads its commit index and then confirms its leadership with a quorum. An error wraps transport.ErrNoLeader or ctx.Err().
 	ReadIndex(ctx context.Context) (uint64, error)
-	// WaitApplied returns once the store shows everything up to the index.
+	// WaitApplied blocks until the local store has applied the log up to index.
 	WaitApplied(ctx context.Context, index uint64) error
-	// Replayed returns nil once this node shows everything that was committed
-	// when its process started: before that its answers are those of some moment
-	// of the past. An error wraps transport.ErrNoLeader or ctx's.
+	// Replayed blocks until this node has applied every entry that was committed when its process started. Before that,
+	// reads could return old state. An error wraps transport.ErrNoLeader or ctx.Err().
 	Replayed(ctx context.Context) error
 }
 

@@ -16,29 +16,27 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// Views is what a read sees. Watch remembers what is read through it, for
-// blocking: a listing touches a few whole tables there and reads its rows from
-// Now, so that it does not gather a channel for every row. Now is not older
-// than Watch. Both show only the namespaces that the caller may read.
+// Views holds the two views of the state that a read uses. Watch records what is read, so that a blocking request can wait
+// for changes. Now records nothing, and is at least as new as Watch. A listing watches a few whole tables and reads its rows
+// from Now, to avoid a watch channel for every row. Both show only the namespaces that the caller may read.
 type Views struct{ Watch, Now *fsm.View }
 
-// Index is what the answer is at least as new as.
+// Index returns a log index up to which the response reflects all changes.
 func (v Views) Index() uint64 { return v.Watch.Index() }
 
 // Reply is the result of a read.
 type Reply struct {
 	Body any
-	// Newest is the index of the newest change in it that is dated. Where every
-	// change is, dated is true: a newest that is not past the client's index then
-	// means that there is no news.
+	// Newest is the highest modification index in Body. Dated is true if every change to Body raises that index. In that
+	// case, nothing has changed unless Newest is greater than the client's index.
 	Newest uint64
 	Dated  bool
 }
 
-// Reader computes an answer. A blocked request calls it again and again.
+// Reader computes the response to a read. A blocking request calls it again after each change.
 type Reader func(v Views) (Reply, error)
 
-// Read makes the handler of a GET: parse checks the request once.
+// Read returns the handler for a GET route. It calls parse once to validate the request and obtain its Reader.
 func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		q := r.URL.Query()
@@ -78,7 +76,7 @@ func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handl
 	}
 }
 
-// evaluate returns the encoded result of a read, once it is its turn.
+// evaluate waits until the read may begin (see turn), runs it, and returns the encoded result.
 func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte, index uint64, err error) {
 	release, err := a.turn(r, b)
 	if err != nil {
@@ -96,7 +94,7 @@ func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte,
 	return body, index, err
 }
 
-// Replayed keeps a node that has just started from answering out of the past.
+// Replayed waits at most replayWait for a newly started node to catch up with the log, so that it serves no old state.
 func (a *Pipeline) Replayed(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, replayWait)
 	defer cancel()
@@ -106,8 +104,7 @@ func (a *Pipeline) Replayed(ctx context.Context) error {
 // replayWait is how long a read waits for a node that has just started.
 const replayWait = 5 * time.Second
 
-// confirm returns once this node's store shows every write that was acknowledged
-// before the call.
+// confirm waits until this node's store reflects every write that was acknowledged before the call.
 func (a *Pipeline) confirm(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, a.Limits.Propose)
 	defer cancel()
@@ -118,7 +115,7 @@ func (a *Pipeline) confirm(ctx context.Context) error {
 	return a.cfg.Cluster.WaitApplied(ctx, index)
 }
 
-// block is ?index= and ?wait=.
+// block holds the query parameters index and wait of a blocking read.
 type block struct {
 	index uint64
 	wait  time.Duration
@@ -137,7 +134,7 @@ func blockOf(q url.Values) (block, error) {
 	return block{index, wait}, err
 }
 
-// compute reads, and with a block waits until there is news or the time is up.
+// compute runs a read. For a blocking read, it waits until the result changes or b.wait has passed.
 func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64, error) {
 	caller := auth.CallerOf(r)
 	if b.wait == 0 {
@@ -166,9 +163,9 @@ func (a *Pipeline) views(caller *auth.Caller) Views {
 	return Views{caller.View(watch), caller.View(a.Store.Read())}
 }
 
-// await reads until the answer is newer than after, or ctx ends.
+// await repeats a read until its result may have changed since the index after, or until ctx ends.
 func (a *Pipeline) await(ctx context.Context, caller *auth.Caller, read Reader, after uint64) (Reply, uint64, error) {
-	// woken: there may be news, though no row says so.
+	// woken is set if the result may have changed, even though Reply.Newest does not show it.
 	woken := false
 	for {
 		v := a.views(caller)
@@ -178,15 +175,14 @@ func (a *Pipeline) await(ctx context.Context, caller *auth.Caller, read Reader, 
 		}
 		moved := v.Index() > after && !result.Dated
 		changed := a.changed(ctx, v.Watch, result.Dated, moved)
-		// Nothing dates the rows of some answers: they may have changed since, and
-		// are then sent again rather than held back.
+		// A result without modification indexes may have changed since the client's index. Send it rather than block.
 		woken = !result.Dated && ((moved && !changed) || (changed && v.Index() >= after))
 	}
 }
 
-// changed waits until what the view has read changes. It gives up when ctx ends;
-// after a short pause if the index has moved past the client's already; and,
-// unless the rows are dated, when it moves while nothing changes.
+// changed waits until data that was read through v changes, and reports whether it did. It returns false when ctx
+// ends. It also returns false after a short pause if moved is set, which means that the store is already past the
+// client's index, and, unless dated is set, when the store's index advances without such a change.
 func (a *Pipeline) changed(ctx context.Context, v *fsm.View, dated, moved bool) bool {
 	limit := a.Limits.Recheck
 	if moved {
@@ -203,15 +199,14 @@ func (a *Pipeline) changed(ctx context.Context, v *fsm.View, dated, moved bool) 
 	return false
 }
 
-// awaitChange waits until what the view has read changes; false: ctx ended, or
-// the limit passed, before that.
+// awaitChange waits until data that was read through v changes. It returns false if ctx ends or limit passes first.
 func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 	short, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	return v.Wait(short) == nil
 }
 
-// Question makes the handler of a GET whose answer changes with time, so that there is nothing to watch.
+// Question returns the handler for a GET route whose response depends on the current time, and so cannot be watched.
 func (a *Pipeline) Question(answer func(r *http.Request, s *report.State) (any, error)) respond.Handler {
 	return a.Read(func(r *http.Request) (Reader, error) {
 		return func(v Views) (Reply, error) {

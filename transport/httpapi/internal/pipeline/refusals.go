@@ -16,7 +16,7 @@ import (
 // maxLoggedText bounds the path and the error in the log line of a refusal.
 const maxLoggedText = 256
 
-// refusals counts the requests that were refused because of who sent them, by error code.
+// refusals counts, by error code, the requests that were refused for authentication, authorization or a limit.
 type refusals struct {
 	mu     sync.Mutex
 	counts map[string]uint64
@@ -40,8 +40,8 @@ func (f *refusals) add(code string) bool {
 	return counted
 }
 
-// NoteRefusal counts and logs a request that failed for lack of a credential, a right, or room within a limit. It
-// ignores other errors. Repeats from the same caller are logged once in ten seconds, with their number.
+// NoteRefusal counts and logs a request that lacked a credential or a permission, or exceeded a limit. It ignores
+// other errors. Repeated refusals of the same caller are logged once every ten seconds, with a count.
 func (a *Pipeline) NoteRefusal(r *http.Request, err error) {
 	_, body, _ := respond.AnswerOf(err)
 	if !a.refusals.add(body.Code) {

@@ -18,13 +18,13 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// MaxBody bounds the body of a request in bytes; that of a restore may be larger.
+// MaxBody is the maximum size of a request body in bytes. Only a restore request may be larger.
 const MaxBody = 16 << 20
 
 // ServeHTTP implements http.Handler.
 func (a *Pipeline) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	patient := newStallWriter(w, a.Limits.Stall, a.unsent)
-	defer patient.extend() // for what net/http sends behind the handler, before it clears the deadline
+	defer patient.extend() // net/http flushes the rest of the response after the handler returns
 	tracked := &respond.TrackedWriter{ResponseWriter: patient, Request: r, Encoder: &a.encoder}
 	w.Header().Set(transport.NodeHeader, url.PathEscape(a.NodeName))
 	w.Header().Set(api.HeaderAgentFormat, agentFormat)
@@ -37,20 +37,20 @@ func (a *Pipeline) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	a.handler.ServeHTTP(tracked, r)
 }
 
-// recovered keeps a panic of a handler from the others.
+// recovered recovers from a handler's panic, logs it, and fails only that request.
 func (a *Pipeline) recovered(w *respond.TrackedWriter, r *http.Request) {
 	p := recover()
 	if p == nil {
 		return
 	}
-	// net/http's own way to cut a connection, which the forwarder uses.
+	// ErrAbortHandler is a deliberate panic that makes net/http close the connection. The forwarder uses it.
 	if err, ok := p.(error); ok && errors.Is(err, http.ErrAbortHandler) {
 		panic(p)
 	}
 	a.Logger.Error("an API handler panicked, so the request fails; please report this bug", "method", r.Method, "path", r.URL.Path,
 		"panic", p, "stack", string(debug.Stack()))
 	if w.Written {
-		panic(http.ErrAbortHandler) // the client must not take half an answer for a whole one
+		panic(http.ErrAbortHandler) // the client must not mistake a partial response for a complete one
 	}
 	respond.WriteError(w, r, errors.New("panic"))
 }
@@ -64,7 +64,7 @@ func (a *Pipeline) Handle(h respond.Handler) http.Handler {
 	})
 }
 
-// fail answers a failure, unless an answer has begun: then it is cut off.
+// fail logs err and sends it to the client. If the response has already begun, it aborts the response instead.
 func (a *Pipeline) fail(w http.ResponseWriter, r *http.Request, err error) {
 	err = a.explainUpgrading(r, a.outside(err))
 	status, _, known := respond.AnswerOf(err)
@@ -80,8 +80,7 @@ func (a *Pipeline) fail(w http.ResponseWriter, r *http.Request, err error) {
 	respond.WriteError(w, r, err)
 }
 
-// outside makes an error about a missing leader say what to do, if this node is in no
-// cluster.
+// outside replaces a "no leader" error with the reason why this node has not joined a cluster, if that is the cause.
 func (a *Pipeline) outside(err error) error {
 	why := a.cfg.Cluster.NoLeader().Outside
 	if why == "" || !errors.Is(err, transport.ErrNoLeader) || errors.Is(err, model.ErrUnknownFate) {
@@ -91,8 +90,7 @@ func (a *Pipeline) outside(err error) error {
 	return &respond.Error{Status: http.StatusServiceUnavailable, Body: body}
 }
 
-// ForwardError answers a request that could not be forwarded: the OnError of
-// the forwarders in [Config].
+// ForwardError responds to a request that could not be forwarded. It is the OnError function of the forwarders in [Config].
 func ForwardError(w http.ResponseWriter, r *http.Request, err error) {
 	if t := targetOf(r); t != nil {
 		t.err = err
@@ -104,7 +102,7 @@ func ForwardError(w http.ResponseWriter, r *http.Request, err error) {
 	respond.WriteError(w, r, err)
 }
 
-// steadyReader gives a client so long for each piece of a large body, and no limit to the whole.
+// steadyReader applies a timeout to each read of a large request body, instead of to the whole body.
 type steadyReader struct {
 	io.ReadCloser
 	ctl   *http.ResponseController
@@ -112,22 +110,22 @@ type steadyReader struct {
 }
 
 func (s *steadyReader) Read(p []byte) (int, error) {
-	_ = s.ctl.SetReadDeadline(time.Now().Add(s.limit)) // a recorder has none
+	_ = s.ctl.SetReadDeadline(time.Now().Add(s.limit)) // an httptest recorder does not support deadlines
 	n, err := s.ReadCloser.Read(p)
 	if err != nil {
 		_ = s.ctl.SetReadDeadline(time.Time{})
-		if err != io.EOF { //nolint:errorlint // as io.Reader demands it
+		if err != io.EOF { //nolint:errorlint // io.Reader returns io.EOF unwrapped
 			err = decode.BodyError(err)
 		}
 	}
 	return n, err
 }
 
-// bounded refuses bodies that are too large for their path.
+// bounded wraps h so that request bodies are limited to MaxBody, or to fsm.MaxBackupBytes for a restore.
 func (a *Pipeline) bounded(h http.Handler) http.Handler {
 	small := http.MaxBytesHandler(h, MaxBody)
 	large := http.MaxBytesHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		steady := *r // also where another node gets the body
+		steady := *r // the timeout also applies if the body is forwarded to another node
 		steady.Body = &steadyReader{r.Body, http.NewResponseController(w), a.Limits.Stall}
 		h.ServeHTTP(w, &steady)
 	}), fsm.MaxBackupBytes)
@@ -140,8 +138,8 @@ func (a *Pipeline) bounded(h http.Handler) http.Handler {
 	})
 }
 
-// Normalised gives the names in a request's path and query the form in which names are
-// compared. Those of a body follow when it is read.
+// Normalised converts the names in a request's path and query to their canonical form (see input.Name). Names in the
+// body are converted when the body is decoded.
 func Normalised(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		for _, part := range []string{"name", "task"} {

@@ -11,27 +11,26 @@ import (
 )
 
 const (
-	// stallPiece is what a client must take in that time, in bytes.
+	// stallPiece is the number of bytes that a client must accept within each write timeout.
 	stallPiece = 32 << 10
-	// maxUnsent is how many bytes may wait for their clients before it is crowded.
+	// maxUnsent is the total size of unsent responses above which the server counts as crowded. See unsent.
 	maxUnsent = 32 << 20
-	// crowdedStall takes the place of limits.ReadStall while it is crowded. It is long enough
-	// for a client to read what sockets hold: until then nothing seems to move.
+	// crowdedStall replaces limits.ReadStall while the server is crowded. It is long enough for a client to drain the
+	// socket buffers, during which the server sees no progress.
 	crowdedStall = 10 * time.Second
 )
 
-// stallWriter sets a deadline before each write. A client that stops reading holds an
-// answer, and the memory that it takes, for limit; one that is slow, or that waits
-// long for something to read, gets all of it.
+// stallWriter sets a deadline before each write. A client that stops reading is disconnected after limit, which frees
+// the memory of its response. A client that reads slowly, or that waits long for data, receives the whole response.
 type stallWriter struct {
 	http.ResponseWriter
 	ctl    *http.ResponseController
 	limit  time.Duration
 	unsent *unsent
-	large  bool // one of unsent; changes while it is not
+	large  bool // true during a large write; changed only while unsent does not list w
 
 	mu    sync.Mutex
-	moved time.Time // when the last piece was begun
+	moved time.Time // when the write of the latest piece began
 	own   bool      // the handler sets deadlines itself
 }
 
@@ -39,7 +38,7 @@ func newStallWriter(w http.ResponseWriter, limit time.Duration, u *unsent) *stal
 	return &stallWriter{ResponseWriter: w, ctl: http.NewResponseController(w), limit: limit, unsent: u}
 }
 
-// extend gives the client as long again. Where that fails, so does the write.
+// extend restarts the write timeout. It ignores errors, because the following write then fails too.
 func (w *stallWriter) extend() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -47,7 +46,7 @@ func (w *stallWriter) extend() {
 	w.setDeadline()
 }
 
-// adjust applies the limit of now to the piece that is being written.
+// adjust recomputes the deadline of the write in progress, after the server has become or ceased to be crowded.
 func (w *stallWriter) adjust() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -86,13 +85,13 @@ func (w *stallWriter) Write(b []byte) (written int, err error) {
 	return written, err
 }
 
-// FlushError implements what http.ResponseController looks for.
+// FlushError implements flushing for http.ResponseController.
 func (w *stallWriter) FlushError() error {
 	w.extend()
 	return w.ctl.Flush()
 }
 
-// SetWriteDeadline leaves deadlines to the handler from now on.
+// SetWriteDeadline sets the deadline, and disables the automatic deadlines for the rest of the response.
 func (w *stallWriter) SetWriteDeadline(t time.Time) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -100,20 +99,20 @@ func (w *stallWriter) SetWriteDeadline(t time.Time) error {
 	return w.ctl.SetWriteDeadline(t)
 }
 
-// Unwrap serves http.ResponseController.
+// Unwrap returns the underlying writer, for http.ResponseController.
 func (w *stallWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// unsent are the large answers that are being written. While more than limit bytes of
-// them wait, it is crowded: clients that stand still are broken off sooner, and large
-// pages wait before they are made. Who reads is never broken off.
+// unsent tracks the large responses that are being written. While more than limit bytes are unsent, the server is
+// crowded: stalled clients are disconnected sooner, and requests for large pages wait before they are computed. A
+// client that keeps reading is never disconnected.
 type unsent struct {
 	limit   int
-	crowded atomic.Bool // changes with mu held
+	crowded atomic.Bool // written only while mu is held
 
 	mu      sync.Mutex
 	total   int
 	answers map[*stallWriter]struct{}
-	room    chan struct{} // closes when it is no longer crowded
+	room    chan struct{} // closed when the server is no longer crowded
 }
 
 func newUnsent(limit int) *unsent {
@@ -133,7 +132,7 @@ func (u *unsent) sent(n int) {
 	u.grow(-n)
 }
 
-// remove ends an answer of which rest bytes were not sent.
+// remove stops tracking a response. rest is the number of its bytes that were not sent.
 func (u *unsent) remove(w *stallWriter, rest int) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -152,14 +151,14 @@ func (u *unsent) grow(n int) {
 	} else {
 		close(u.room)
 	}
-	u.crowded.Store(crowded) // before the answers look
+	u.crowded.Store(crowded) // must precede adjust, which reads it
 	for w := range u.answers {
 		w.adjust()
 	}
 }
 
-// awaitRoom waits while it is crowded, but not for longer than those can make it so who
-// stand still: clients that read slowly must not keep others from an answer.
+// awaitRoom waits at most crowdedStall for unsent responses to drain. Stalled clients have been disconnected by then,
+// and slow clients must not block other requests for longer.
 func (u *unsent) awaitRoom(ctx context.Context) error {
 	u.mu.Lock()
 	crowded, room := u.crowded.Load(), u.room
@@ -176,12 +175,12 @@ func (u *unsent) awaitRoom(ctx context.Context) error {
 	return nil
 }
 
-// largePage is the number of rows from which on a page waits for its turn.
+// largePage is the page size, in rows, at which a request must wait for a slot. See turn.
 const largePage = 1000
 
-// turn waits until a read may begin. Only large pages have to: hundreds that are made at
-// once would take more memory than those that wait for their clients. One that waits for
-// news has no turn to keep others from. The caller calls release once.
+// turn waits until a read may begin. Only requests for large pages wait, because computing hundreds of them at once
+// would take more memory than the unsent responses do. Blocking reads are exempt, because they would hold a slot while
+// idle. The caller must call release exactly once.
 func (a *Pipeline) turn(r *http.Request, b block) (release func(), err error) {
 	rows, err := strconv.Atoi(r.URL.Query().Get("per_page"))
 	if err != nil || rows < largePage || b.wait > 0 {
@@ -200,7 +199,7 @@ func (a *Pipeline) turn(r *http.Request, b block) (release func(), err error) {
 	return release, nil
 }
 
-// Flush sends what was written.
+// Flush sends buffered data to the client. It does nothing if the writer does not support flushing.
 func Flush(ctl *http.ResponseController) error {
 	if err := ctl.Flush(); !errors.Is(err, http.ErrNotSupported) {
 		return err
@@ -208,8 +207,8 @@ func Flush(ctl *http.ResponseController) error {
 	return nil
 }
 
-// Cut breaks an answer off that has begun, so that no client takes it for a whole one.
-// Only a server can do that, not a recorder.
+// Cut aborts a response that has begun, so that the client cannot mistake it for a complete one. It does nothing if
+// the request did not come from an http.Server, as in tests with a recorder.
 func Cut(r *http.Request) {
 	if r.Context().Value(http.ServerContextKey) != nil {
 		panic(http.ErrAbortHandler)

@@ -21,7 +21,7 @@ func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 		return err
 	}
 	v := a.View(r)
-	if v.Settings().BelowFloor() { // the error already has the cause and the fix
+	if v.Settings().BelowFloor() { // the error already states the cause and the remedy
 		return respond.NewError(http.StatusConflict, api.CodeUpgrading, err.Error())
 	}
 	var holding, causes []string
@@ -50,8 +50,8 @@ func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 // agentFormat is the value of api.HeaderAgentFormat.
 var agentFormat = strconv.Itoa(model.Format)
 
-// checkClient refuses a request of a rota program that is older than model.MinVersion. Such a program drops what it
-// does not know from the jobs and settings that it reads and writes back. It may still ask for the agent's version.
+// checkClient refuses requests from a rota program older than model.MinVersion, except for /v1/version. Such a program
+// would drop unknown fields from the jobs and settings that it reads and writes back.
 func (a *Pipeline) checkClient(r *http.Request) error {
 	format, isRota := decode.ClientFormat(r)
 	if !isRota || format >= model.MinFormat || r.URL.Path == "/v1/version" {

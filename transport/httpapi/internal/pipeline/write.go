@@ -15,11 +15,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// ownWrites is how long an answer that was passed on waits for this node's
-// replica.
+// ownWrites is how long the response to a forwarded write waits for this node's replica to apply that write.
 const ownWrites = 2 * time.Second
 
-// Write makes the handler of a change: it runs on the leader.
+// Write returns the handler for a route that changes the state. The leader runs h; other nodes forward the request.
 func (a *Pipeline) Write(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if !a.cfg.Cluster.IsLeader() {
@@ -30,7 +29,7 @@ func (a *Pipeline) Write(h respond.Handler) respond.Handler {
 	}
 }
 
-// WriteOften is write for changes that programs ask for by the thousand, and whose answers are short.
+// WriteOften is like Write, but forwards requests in bundles. Use it for frequent writes with short responses.
 func (a *Pipeline) WriteOften(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if a.cfg.ForwardBundled != nil && !a.cfg.Cluster.IsLeader() {
@@ -49,7 +48,7 @@ func (a *Pipeline) forwardBy(forwarder http.Handler, w http.ResponseWriter, r *h
 	return nil
 }
 
-// ServeBundle serves the requests that another node has forwarded together. Each is admitted by itself.
+// ServeBundle serves a bundle of requests that another node has forwarded. Each request is authorized separately.
 func (a *Pipeline) ServeBundle(w http.ResponseWriter, r *http.Request) error {
 	if err := a.bundles.Serve(w, r, a); err != nil {
 		return respond.BadRequest("%s", err)
@@ -57,8 +56,8 @@ func (a *Pipeline) ServeBundle(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// forwardWriter holds the leader's answer back until this node's replica is as
-// new.
+// forwardWriter delays the leader's response until this node has applied the response's log index, so that the client
+// can read its own write.
 type forwardWriter struct {
 	http.ResponseWriter
 	api  *Pipeline
@@ -76,7 +75,7 @@ func (w *forwardWriter) WriteHeader(status int) {
 
 func (w *forwardWriter) catchUp() {
 	h := w.Header()
-	// This node's name stands first, the one that answered last.
+	// The header now names this node and then the node that served the request. Keep only the latter.
 	if names := h.Values(transport.NodeHeader); len(names) > 1 {
 		h.Set(transport.NodeHeader, names[len(names)-1])
 	}
@@ -91,11 +90,11 @@ func (w *forwardWriter) catchUp() {
 	}
 }
 
-// Unwrap serves http.ResponseController.
+// Unwrap returns the underlying writer, for http.ResponseController.
 func (w *forwardWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// Propose commits a command. A client that goes away does not stop it: it would
-// not know what became of it either way.
+// Propose commits a command. It continues if the client disconnects, because the client could not learn the outcome in
+// either case.
 func (a *Pipeline) Propose(r *http.Request, op model.Opcode, command any) (any, uint64, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), a.Limits.Propose)
 	defer cancel()
@@ -118,8 +117,7 @@ func (a *Pipeline) ProposeDeletion(w http.ResponseWriter, r *http.Request, op mo
 	return nil
 }
 
-// Holds waits on the store until the check is satisfied, and returns false when
-// the time is up first.
+// Holds waits until check returns true for the current state. It returns false if the duration wait passes first.
 func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.View) bool) (bool, error) {
 	v := a.Store.Watch()
 	if check(v) {
@@ -146,12 +144,10 @@ func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.Vi
 
 // Proposer writes to the log.
 type Proposer interface {
-	// Propose commits a command and returns what Apply answered and the index
-	// of its entry; the store of this node then shows it. An error wraps the
-	// sentinel of fsm that Apply refused it with, transport.ErrNoLeader (surely
-	// not in the log) or model.ErrUnknownFate. It may be called concurrently.
+	// Propose commits a command, and returns the result of Apply and the index of the entry once this node has applied
+	// it. An error wraps the fsm sentinel with which Apply refused the command, transport.ErrNoLeader (the command is
+	// certainly not in the log) or model.ErrUnknownFate. Propose may be called concurrently.
 	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
-	// Try returns what Propose would, and changes nothing. The index is that of the
-	// state that the command was tried on.
+	// Try returns the result that Propose would have, without changing the state. index identifies the state that was used.
 	Try(op model.Opcode, command any) (value any, index uint64, err error)
 }
