@@ -15,7 +15,7 @@ import (
 // MaxUpdates bounds the result of Processes.Updates.
 const MaxUpdates = 4096
 
-// Update is what the cluster should learn about a running attempt.
+// Update reports the progress or the idleness of a running attempt to the cluster.
 type Update struct {
 	ID       string          `json:"id"`
 	Progress *model.Progress `json:"progress,omitempty"`
@@ -27,19 +27,19 @@ type Update struct {
 // rateWindow is the shortest period over which the rate of a steady output is measured. The longest is twice that.
 const rateWindow = 5 * time.Second
 
-// activity records when and what an attempt prints. Unlike the lock of the output, its lock is never held while a file
-// is written. All times are compared by their monotonic readings, so a step of the wall clock has no effect.
+// activity tracks the recent output of an attempt and its timing. Unlike output.mu, its lock is never held while a
+// file is written. All times are compared by their monotonic readings, so a step of the wall clock has no effect.
 type activity struct {
 	mu sync.Mutex
 	// last is when the attempt started, or when its latest write was complete.
 	last time.Time
 	// writing counts the writes in progress. A task that waits for a slow disk is not silent.
 	writing int
-	// printed counts the bytes before masking. older and newer are earlier values of it.
+	// printed counts the bytes before masking. older and newer hold earlier counts, from which the rate is computed.
 	printed      int64
 	older, newer checkpoint
 	dropped      bool
-	// tail is the end of both streams after masking, and errorTail that of stderr.
+	// tail holds the last bytes of both streams after masking. errorTail holds the last bytes of stderr alone.
 	tail, errorTail []byte
 	progress        progressScanner
 }
@@ -49,28 +49,28 @@ type checkpoint struct {
 	printed int64
 }
 
-// begin starts the clock.
+// begin records the start time, from which silence and the output rate are measured.
 func (a *activity) begin(now time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.last, a.older.at, a.newer.at = now, now, now
 }
 
-// restart restarts the time of silence without counting any output.
+// restart resets the idle time without counting any output.
 func (a *activity) restart(now time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.last = now
 }
 
-// beginWrite must be followed by endWrite.
+// beginWrite records that a write is in progress. The caller must call endWrite afterwards.
 func (a *activity) beginWrite() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.writing++
 }
 
-// endWrite counts n bytes, and returns the number of bytes so far.
+// endWrite records that a write of n bytes has finished, and returns the total number of bytes printed.
 func (a *activity) endWrite(n int, now time.Time) int64 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -166,8 +166,8 @@ func lastLine(tail []byte) string {
 // terminalSequence matches the escape sequences that set colors and move the cursor.
 var terminalSequence = regexp.MustCompile(`\x1b\[[0-?]*[ -/]*[@-~]`)
 
-// printable prepares a masked line for people. It masks the line again, because removing a sequence may join the two
-// parts of a secret.
+// printable prepares a masked line for display. It masks the line again, because removing a terminal escape sequence
+// may join the two parts of a secret.
 func (o *output) printable(line string) string {
 	line = terminalSequence.ReplaceAllString(line, "")
 	if o.masking != nil {
@@ -198,7 +198,7 @@ func (m *Manager) Activity(_ context.Context, id string) (model.Activity, error)
 			found.Unkillable = out.printable(names)
 			return found, nil
 		}
-		if names != "" { // an attempt of the predecessor
+		if names != "" { // an attempt that was started by the previous Manager
 			return model.Activity{Unkillable: model.ActivityText(names)}, nil
 		}
 	}

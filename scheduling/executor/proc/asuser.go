@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// asUser calls f with the file permissions of a user, so that f learns nothing about files that the user could not. A
-// nil credential means this process's own user. Goroutines that f starts do not share those permissions.
+// asUser calls f with the file permissions of a user, so that f cannot access files that the user could not. A nil
+// credential means this process's own user. Goroutines that f starts do not share those permissions.
 func asUser(cred *syscall.Credential, f func()) error {
 	if cred == nil || cred.Uid == 0 {
 		f()
@@ -24,11 +24,11 @@ func asUser(cred *syscall.Credential, f func()) error {
 	return <-done
 }
 
-// runAs calls f on a thread of its own. Credentials belong to a thread, so the rest of the process keeps its own.
+// runAs calls f on a locked thread with the given credentials. The other threads of the process keep their credentials.
 func runAs(cred *syscall.Credential, f func(), done chan<- error) {
 	runtime.LockOSThread()
 	if unix.Gettid() == unix.Getpid() {
-		// A change of credentials would clear the parent-death signal, which the first thread holds for the process.
+		// Avoid the main thread. It holds the process's parent-death signal, which a change of credentials would clear.
 		other := make(chan error, 1)
 		go runAs(cred, f, other)
 		err := <-other
@@ -41,7 +41,7 @@ func runAs(cred *syscall.Credential, f func(), done chan<- error) {
 		if err = own.limitedTo(cred).apply(); err == nil {
 			f()
 		}
-		if own.apply() == nil { // otherwise the thread ends with this goroutine
+		if own.apply() == nil { // otherwise the thread stays locked, so the runtime terminates it
 			runtime.UnlockOSThread()
 		}
 	}
@@ -79,12 +79,12 @@ func (r rights) limitedTo(cred *syscall.Credential) rights {
 	return r
 }
 
-// apply gives the rights to the calling thread alone, unlike the functions of package syscall.
+// apply sets the credentials of only the calling thread, whereas the functions of package syscall change all threads.
 func (r rights) apply() error {
 	if err := errors.Join(unix.Setgroups(r.groups), unix.Setfsgid(r.gid), unix.Setfsuid(r.uid), unix.Capset(capHeader(), &r.caps[0])); err != nil {
 		return err
 	}
-	// These two calls report no failure, but return the current ID if they are given an invalid one.
+	// setfsuid and setfsgid do not report failures, so read the IDs back by passing an invalid ID.
 	uid, _ := unix.SetfsuidRetUid(-1)
 	gid, _ := unix.SetfsgidRetGid(-1)
 	if uid != r.uid || gid != r.gid {
@@ -105,7 +105,7 @@ type Inspector struct {
 	since    time.Time // when accounts was last emptied
 }
 
-// NewInspector returns an Inspector that asks the host's files about users, and then its directory service.
+// NewInspector returns an Inspector that looks up users in the host's files, and then in its directory service.
 func NewInspector() *Inspector { return &Inspector{nss: newNSS(), accounts: map[string]*account{}} }
 
 // As calls f with the file permissions of a user (see StartRequest), or with those of this process if user is empty.

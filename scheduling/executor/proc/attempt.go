@@ -16,21 +16,20 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
-// attempt is one start: its process, its output and, in the end, its result.
-// As long as the process just runs, only ends waits for it. From its end on, or from
-// when it is to be killed, one goroutine owns it (supervise); the others set fields
-// under mu and wake that.
+// attempt holds the process, the output and the result of one attempt. While the process runs normally, only the
+// shared goroutine of [ends] waits for it. If the attempt must be killed or cleaned up, it gets its own goroutine,
+// called its owner (see supervise). Other goroutines then only set fields under mu and wake the owner.
 type attempt struct {
 	id     string
 	grace  time.Duration
 	dir    string
-	fenced bool // a lapse of contact ends it
-	// stopAfter bounds how long the attempt continues after the last contact. Its age counts from the monotonic time
-	// admitted.
+	fenced bool // the attempt is killed if contact lapses
+	// stopAfter bounds how long the attempt continues after the last contact. admitted is the Mono time from which the
+	// attempt's age is measured.
 	stopAfter model.StopAfterRange
 	admitted  int64
 	note      []byte
-	// keepsExact is true if dir may hold an exact file.
+	// keepsExact is true if dir may contain a file with unmasked output. See [Exact].
 	keepsExact bool
 	// killTimeout is how long a process may outlast SIGKILL before it counts as unkillable.
 	killTimeout time.Duration
@@ -38,18 +37,18 @@ type attempt struct {
 	log      *slog.Logger
 	out      *output
 	pipes    []*pipe
-	turn     overLimitTurn // the Manager's
+	turn     overLimitTurn // shared by all attempts of the Manager
 	orphan   *orphans
-	group    *cgroup.Group // nil: none on this host
+	group    *cgroup.Group // nil if the attempt has no cgroup
 	limits   cgroup.Limits
 	identity processIdentity
 	pidfd    int
-	// control is the way to the init of an isolated attempt, which pid and pidfd are
-	// then; verdict is what that has said of the program's end.
+	// control is the connection to the init of an isolated attempt, in which case pid and pidfd refer to the init.
+	// verdict is the program's wait status as reported by the init.
 	control *pidns.ControlPipe
 	verdict *unix.WaitStatus
-	left    string // what noteLeft found
-	// container: the init is the monitor of a container. failure is why that never ran, by its message.
+	left    string // the note about leftover processes; see noteLeft
+	// container is true if the init is a container's monitor. failure is the monitor's reason why the container never ran.
 	container bool
 	failure   string
 	killer    podman.Killer
@@ -60,28 +59,28 @@ type attempt struct {
 	pid         int
 	startedAt   int64
 	startedMono int64
-	timeout     *time.Timer // nil: none
+	timeout     *time.Timer // nil if the attempt has no timeout
 	idle        idleWatch
-	own         func()    // makes its goroutine an owner; nil: not started, or it has one
-	unwatch     func()    // ends does not wait for it any more
-	poll        *os.File  // of the pidfd, for the owner to wait with
-	reason      string    // why it is to end; empty: it is not
-	termed      bool      // SIGTERM was sent
-	killAt      time.Time // when SIGKILL is due, once termed
+	own         func()    // the owner goroutine's function; nil before the start and once it runs
+	unwatch     func()    // stops the shared goroutine of ends from waiting for this attempt
+	poll        *os.File  // wraps pidfd, so that the owner can wait on it
+	reason      string    // why the attempt is being killed, or empty
+	termed      bool      // the first signal was sent
+	killAt      time.Time // when the next SIGKILL is due; valid once termed is set
 	killPause   time.Duration
-	exited      bool // the main process is over: reasons come too late
-	// interrupted: the program was sent a signal that it could catch, so an exit code of 0 does not prove that it
-	// finished its work.
+	exited      bool // the main process has exited, so kill has no effect
+	// interrupted is true if the program was sent a signal that it could catch. An exit code of 0 then does not prove
+	// that it finished its work.
 	interrupted bool
-	logins      []cgroup.Ref // the login sessions that it has opened
+	logins      []cgroup.Ref // the login sessions that the attempt has opened
 	unkillable  string       // see setUnkillable
 	result      *Result
 }
 
-// past is a deadline that has passed, to wake the goroutine that waits for a file.
+// past is an expired deadline. Setting it on a file wakes the goroutine that is blocked on that file.
 var past = time.Unix(1, 0)
 
-// kill asks for the end of the attempt. The first reason stays.
+// kill begins to terminate the attempt, without waiting. Only the first reason is recorded.
 func (a *attempt) kill(reason string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -89,14 +88,14 @@ func (a *attempt) kill(reason string) {
 		return
 	}
 	if a.own != nil && hasExited(a.pidfd) {
-		return // ends has yet to see it
+		return // the process has already exited, and ends will notice that
 	}
 	a.reason = reason
 	a.ownLocked()
 	a.wakeLocked()
 }
 
-// hurry cuts the grace short, whatever stage the end has reached.
+// hurry cancels the rest of the grace period, so that an attempt that is being terminated gets SIGKILL at once.
 func (a *attempt) hurry() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -105,7 +104,7 @@ func (a *attempt) hurry() {
 }
 
 func (a *attempt) wakeLocked() {
-	_ = a.alarmLocked(past) // fails where the process is reaped already
+	_ = a.alarmLocked(past) // fails only if the process has already been reaped
 }
 
 // alarmLocked wakes the goroutine that waits for the main process at a given time; the
@@ -120,7 +119,7 @@ func (a *attempt) alarmLocked(at time.Time) error {
 	return nil
 }
 
-// started takes over the process that the fork has made.
+// started records the forked process, and marks the attempt as running.
 func (a *attempt) started(id processIdentity, pidfd int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -128,21 +127,21 @@ func (a *attempt) started(id processIdentity, pidfd int) {
 	a.startedAt, a.startedMono = wall(), Mono()
 }
 
-// supervise sees the process through to its end and returns the result. Its goroutine
-// owns the attempt.
+// supervise waits for the process to exit, sends any signals that are due, and returns the result. It runs in the
+// attempt's owner goroutine.
 func (a *attempt) supervise() *Result {
 	for !a.waitExit() && !a.endedBeforeSignal() {
 		a.act()
 	}
 	a.mu.Lock()
 	a.exited = true
-	a.interrupted = a.interrupted || a.control != nil && a.verdict == nil // the status is the init's, not the program's
+	a.interrupted = a.interrupted || a.control != nil && a.verdict == nil // only the init's status is known
 	a.mu.Unlock()
 	return a.wrapUp()
 }
 
-// How long an attempt that is about to be killed looks for an exit status from its init: while the init runs, and
-// after it has exited, when the read does not block.
+// Before an isolated attempt is killed, its init gets verdictWait to report that the program has already exited. If
+// the init itself has exited, finalVerdictWait applies, but the read then does not block.
 const (
 	verdictWait      = time.Millisecond
 	finalVerdictWait = time.Second
@@ -160,7 +159,7 @@ func (a *attempt) endedBeforeSignal() bool {
 		wait = finalVerdictWait
 	}
 	if isolated {
-		_ = a.alarmLocked(time.Now().Add(wait)) // if it fails, so does the read
+		_ = a.alarmLocked(time.Now().Add(wait)) // if this fails, the read also fails
 	}
 	a.mu.Unlock()
 	if isolated {
@@ -169,9 +168,9 @@ func (a *attempt) endedBeforeSignal() bool {
 	return exited
 }
 
-// wrapUp ends what the main process, which is over, has left behind.
+// wrapUp kills the processes that remain after the main process has exited, and returns the result.
 func (a *attempt) wrapUp() *Result {
-	verdict := a.group.Verdict() // goes with the group
+	verdict := a.group.Verdict() // must be read before the cgroup is removed
 	leftErr := a.clearLeftovers()
 	r := a.collect(false)
 	r.addContainerFailure(a.failure)
@@ -183,22 +182,21 @@ func (a *attempt) wrapUp() *Result {
 	return r
 }
 
-// collect frees the main process, once nothing else is left, and returns its
-// result. silent means that it is known to have printed nothing.
+// collect reaps the main process and returns the result. All other processes of the attempt must be gone. silent means
+// that the pipes are known to be empty.
 func (a *attempt) collect(silent bool) *Result {
 	status, used := a.reap()
 	for _, p := range a.pipes {
 		p.finish(silent)
 	}
 	r := a.conclude(status)
-	r.CPUTime, r.PeakMemory = time.Duration(used.Utime.Nano()+used.Stime.Nano()), int64(used.Maxrss)<<10 //nolint:unconvert // 32 bits on some machines
+	r.CPUTime, r.PeakMemory = time.Duration(used.Utime.Nano()+used.Stime.Nano()), int64(used.Maxrss)<<10 //nolint:unconvert // Maxrss has 32 bits on some architectures
 	a.out.finish(r)
 	return r
 }
 
-// waitExit waits until the main process has ended, without reaping it: as long
-// as it is not reaped no other process can have its pid, group or session. It returns
-// false when it is time to act.
+// waitExit waits for the main process to exit. It does not reap the process, so that its PID, process group and
+// session cannot be reused. It returns false if it is woken first, because a signal may be due.
 func (a *attempt) waitExit() bool {
 	a.mu.Lock()
 	var err error
@@ -213,23 +211,22 @@ func (a *attempt) waitExit() bool {
 	a.mu.Unlock()
 	switch {
 	case err != nil:
-		return true // not reached: a pidfd that is open can be polled
+		return true // not reached: an open pidfd supports deadlines
 	case a.control != nil:
 		return a.listen()
 	}
 	return pollExit(a.poll)
 }
 
-// exitedBy waits until the process that was forked has ended, or until a given time.
+// exitedBy waits for the forked process to exit, and reports whether it did so by the given time.
 func (a *attempt) exitedBy(at time.Time) bool {
 	if a.poll.SetReadDeadline(at) != nil {
-		return true // not reached, as above
+		return true // not reached: an open pidfd supports deadlines
 	}
 	return pollExit(a.poll)
 }
 
-// pollExit waits for the end of a process; false means that the deadline came
-// first.
+// pollExit waits for a process to exit. It returns false if the deadline of pidfd passes first.
 func pollExit(pidfd *os.File) bool {
 	raw, err := pidfd.SyscallConn()
 	if err != nil {
@@ -247,15 +244,15 @@ func hasExited(pidfd int) bool {
 		case nil:
 			return info.Signo != 0
 		case unix.EINTR:
-		case unix.EAGAIN: // a non-blocking pidfd says so
+		case unix.EAGAIN: // a non-blocking pidfd returns this while the process runs
 			return false
 		default:
-			return true // ECHILD: another part of the process has reaped it
+			return true // ECHILD: other code in this process has reaped the child
 		}
 	}
 }
 
-// conclude turns a wait status and our own reason into a result.
+// conclude builds the result from the wait status and the reason for the kill, if any.
 func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -270,10 +267,10 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	case status.Signaled():
 		r.Signal = unix.SignalName(status.Signal())
 	default:
-		r.Error = "its exit status was taken by another part of the process"
+		r.Error = "the exit status is unknown, because other code in the supervisor reaped the process"
 	}
 	if r.ExitCode == 0 && !a.interrupted {
-		r.Reason = "" // it finished before the kill reached it, and a known success must not be repeated
+		r.Reason = "" // the program succeeded before it was signaled, so it must not be repeated
 	}
 	switch r.Reason {
 	case "":
@@ -293,7 +290,7 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	return r
 }
 
-// failedStart is the result of an exec that did not happen. kind is its StartFailure.
+// failedStart returns the result of an attempt whose program could not be executed. kind is its Result.StartFailure.
 func (a *attempt) failedStart(kind, text string) *Result {
 	if masking := a.out.masking; masking != nil {
 		text = masking.set.Message(text)
@@ -322,7 +319,7 @@ func (a *attempt) status() Status {
 	return s
 }
 
-// end publishes the result and lets go of everything else.
+// end stores the result and drops the references that only a live attempt needs.
 func (a *attempt) end(r *Result) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

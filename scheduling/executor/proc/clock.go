@@ -8,17 +8,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Mono returns nanoseconds of CLOCK_BOOTTIME: since boot, suspend included, the
-// same in every process of the host. Go's own monotonic clock stops in suspend
-// and cannot be compared between processes. Safe for concurrent use.
+// Mono returns CLOCK_BOOTTIME in nanoseconds. That clock counts from boot, includes suspends, and is the same in every
+// process of the host. Go's monotonic clock stops during a suspend and cannot be compared between processes. Mono is
+// safe for concurrent use.
 //
-// It is a raw system call: the call never blocks, so the scheduler need not
-// know, which makes it a tenth cheaper than unix.ClockGettime (0.22 and 0.25 µs in a
-// virtual machine; the vDSO is open to the Go runtime only).
+// The call never blocks, so Mono uses a raw system call, which bypasses the Go scheduler. That takes 0.22 µs in a
+// virtual machine, against 0.25 µs for unix.ClockGettime. Only the Go runtime can use the vDSO.
 //
-// Where the clock cannot be read (a filter on system calls) it returns the
-// largest value, for which every lease and start has expired; New refuses to
-// work there.
+// If the clock cannot be read, for example because of a seccomp filter, Mono returns math.MaxInt64, so that every
+// lease and start counts as expired. New fails on such a host.
 func Mono() int64 {
 	var ts unix.Timespec
 	_, _, errno := unix.RawSyscall(unix.SYS_CLOCK_GETTIME, unix.CLOCK_BOOTTIME, uintptr(unsafe.Pointer(&ts)), 0)
@@ -28,5 +26,5 @@ func Mono() int64 {
 	return ts.Nano()
 }
 
-// wall is the clock that people read.
+// wall returns the wall-clock time in Unix nanoseconds.
 func wall() int64 { return time.Now().UnixNano() }

@@ -11,12 +11,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// What an attempt is to have less of than this process, its thread gives up before it forks:
-// a child begins as the thread does. Mounts are restored after the fork. New privileges are
-// given up for good, which is why there are threads for such attempts alone. Of an isolated
-// attempt, the init does all of it.
+// A child inherits its restrictions from the forking thread, so that thread applies an attempt's restrictions to
+// itself before the fork. It restores its mounts afterwards. no_new_privs cannot be undone, so attempts that need it
+// have a separate pool of threads. For an isolated attempt, the init applies all restrictions instead.
 
-// forkers returns those whose threads may make the process.
+// forkers returns the pool of threads that must fork this attempt's process.
 func (l *launch) forkers() *forkers {
 	if l.req.NoNewPrivs && !l.req.hasInit() {
 		return l.m.confined
@@ -24,17 +23,17 @@ func (l *launch) forkers() *forkers {
 	return l.m.forkers
 }
 
-// returnPause lies between the tries of a thread to come back to the host's mounts.
+// returnPause is the delay between a thread's attempts to return to the host's mount namespace.
 const returnPause = 10 * time.Millisecond
 
-// enterPrivateTmp takes the calling thread, which must be locked, to mounts of its own with an
-// empty /tmp and /var/tmp. leave takes it back.
+// enterPrivateTmp moves the calling thread, which must be locked, into a new mount namespace with an empty /tmp and
+// /var/tmp. leave moves the thread back.
 func enterPrivateTmp() (leave func(), err error) {
 	h, err := openHostMounts()
 	if err != nil {
 		return nil, noPrivateTmp(err)
 	}
-	// To come back takes more rights than to go. So it is tried before.
+	// Returning to the host's namespace needs more privileges than leaving it, so test the return first.
 	if err = h.enter(); err == nil {
 		err = unix.Unshare(unix.CLONE_NEWNS)
 	}
@@ -44,7 +43,7 @@ func enterPrivateTmp() (leave func(), err error) {
 	}
 	leave = func() {
 		defer h.close()
-		for h.enter() != nil { // only memory can be lacking; until then it must fork nothing else
+		for h.enter() != nil { // fails only for lack of memory; the thread must not fork until it succeeds
 			<-time.After(returnPause)
 		}
 	}
@@ -58,7 +57,7 @@ func enterPrivateTmp() (leave func(), err error) {
 	return leave, nil
 }
 
-// noPrivateTmp says what a private /tmp would have needed.
+// noPrivateTmp wraps an error from setting up a private /tmp. For a permission error, it names the required privileges.
 func noPrivateTmp(err error) error {
 	if errors.Is(err, unix.EPERM) || errors.Is(err, unix.EACCES) {
 		return fmt.Errorf("private_tmp requires an agent that runs as root with CAP_SYS_ADMIN and CAP_SYS_CHROOT, or a task with isolation = %q: %w", IsolationPidns, err)
@@ -66,10 +65,11 @@ func noPrivateTmp(err error) error {
 	return fmt.Errorf("private_tmp: %w", err)
 }
 
-// hostMounts is the way back to the mounts and the root folder that a thread had.
+// hostMounts holds descriptors of a thread's original mount namespace and root directory, so that it can return to them.
 type hostMounts struct{ mounts, root int }
 
-// openHostMounts also gives the thread a root folder that is not the other threads'.
+// openHostMounts opens the calling thread's mount namespace and root directory. It first unshares the thread's file
+// system attributes, so that changing its root does not affect other threads.
 func openHostMounts() (h hostMounts, err error) {
 	if err := unix.Unshare(unix.CLONE_FS); err != nil {
 		return h, err
@@ -88,7 +88,7 @@ func (h hostMounts) enter() error {
 	if err := unix.Setns(h.mounts, unix.CLONE_NEWNS); err != nil {
 		return err
 	}
-	if err := unix.Fchdir(h.root); err != nil { // setns has gone to the root of the mounts, which is another in a chroot
+	if err := unix.Fchdir(h.root); err != nil { // setns resets the root directory, which would escape a chroot
 		return err
 	}
 	return unix.Chroot(".")

@@ -16,10 +16,11 @@ import (
 // Podman is the program that runs containers.
 const Podman = "podman"
 
-// errNoGroup is why a host without control groups runs no container: it is no descendant of podman.
+// errNoGroup means that the host cannot run containers because it has no cgroups. A container is not a descendant of
+// podman, so only a cgroup can track it.
 var errNoGroup = errors.New("without a cgroup, a container could outlive its attempt")
 
-// Containers returns nil if attempts can be containers here, else why not. It looks for podman at each call.
+// Containers returns nil if this host can run containers, or else the reason. It searches for podman on every call.
 func (m *Manager) Containers() error {
 	if err := m.canFenceContainers(); err != nil {
 		return err
@@ -38,26 +39,27 @@ func (m *Manager) canFenceContainers() error {
 	return nil
 }
 
-// containerGroup makes the control group of a container, which never runs without one.
+// containerGroup creates the cgroup for a container. A container never runs without one.
 func (m *Manager) containerGroup(req *StartRequest) (*cgroup.Group, error) {
 	if err := m.canFenceContainers(); err != nil {
-		return nil, fmt.Errorf("this node runs no containers: %w", err)
+		return nil, fmt.Errorf("this node cannot run containers: %w", err)
 	}
 	return m.groups.NewNesting(req.ID, req.limits())
 }
 
-// signalContainer leaves a SIGTERM to the monitor, which knows the container's processes from podman's. The monitor
-// is never killed: it has to remove the container, and each of its waits is bounded.
+// signalContainer sends SIGTERM to the monitor, which can distinguish the container's processes from podman's. For
+// SIGKILL, it also kills the processes in the cgroup. The monitor itself is never killed, because it must remove the
+// container; all of its waits have timeouts.
 func (a *attempt) signalContainer(sig unix.Signal) {
 	if sig == unix.SIGKILL {
 		a.killer.Monitor = a.pid
 		a.killer.Kill(a.group)
 	}
-	_ = a.signalMain(unix.SIGTERM) // ESRCH: it is over
+	_ = a.signalMain(unix.SIGTERM) // ESRCH means that the monitor has exited
 	_ = a.signalMain(unix.SIGCONT)
 }
 
-// addContainerFailure makes the result that of a failed start, if the monitor has reported that the container never ran.
+// addContainerFailure turns the result into a failed start if the monitor has reported that the container never ran.
 func (r *Result) addContainerFailure(text string) {
 	if text == "" || r.Reason != "" {
 		return

@@ -15,24 +15,22 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// The reserve is what output leaves free on its file system, for the log of the cluster
-// that lies there too: a part of all there is, which is enough on a small disk, and at
-// most so much, which is enough on any.
+// The reserve is the space that output must leave free for the Raft log on the same file system. It is a fifth of the
+// file system, up to a maximum that is enough on any disk.
 const (
 	reservePart      = 5
 	maxReserveBytes  = 1 << 30
 	maxReserveInodes = 10_000
 )
 
-// Disk is the room of a file system, as programs without special rights have it.
+// Disk holds the capacity and the free space of a file system, as seen by unprivileged programs.
 type Disk struct {
 	Bytes, FreeBytes int64
-	// Inodes is 0 where the file system makes them as it needs them.
+	// Inodes is 0 if the file system allocates inodes dynamically.
 	Inodes, FreeInodes int64
 }
 
-// ReadDisk reads the room of the file system of a path, or of the nearest folder above it that is
-// there.
+// ReadDisk returns the capacity of the file system that holds path, or its nearest existing parent directory.
 func ReadDisk(path string) (Disk, error) {
 	for {
 		var st unix.Statfs_t
@@ -44,7 +42,7 @@ func ReadDisk(path string) (Disk, error) {
 		if err != nil {
 			return Disk{}, fmt.Errorf("read the free disk space of %s: %w", path, err)
 		}
-		used := st.Blocks - st.Bfree // blocks reserved for root are left out, as df does
+		used := st.Blocks - st.Bfree // like df, the total omits the blocks reserved for root
 		return Disk{
 			Bytes: inBytes(used+st.Bavail, st.Frsize), FreeBytes: inBytes(st.Bavail, st.Frsize),
 			Inodes: inBytes(st.Files, 1), FreeInodes: inBytes(st.Ffree, 1),
@@ -53,15 +51,15 @@ func ReadDisk(path string) (Disk, error) {
 }
 
 func inBytes(blocks uint64, size int64) int64 {
-	return int64(min(blocks, uint64(math.MaxInt64/max(size, 1)))) * max(size, 1) //nolint:gosec // it is bounded
+	return int64(min(blocks, uint64(math.MaxInt64/max(size, 1)))) * max(size, 1) //nolint:gosec // min prevents an overflow
 }
 
-// Reserve returns what output leaves free.
+// Reserve returns the bytes and inodes that output must leave free.
 func (d Disk) Reserve() (bytes, inodes int64) {
 	return min(d.Bytes/reservePart, maxReserveBytes), min(d.Inodes/reservePart, maxReserveInodes)
 }
 
-// Spare returns what output may take.
+// Spare returns the free bytes and inodes that output may still use. They are negative if the reserve is in use.
 func (d Disk) Spare() (bytes, inodes int64) {
 	bytes, inodes = d.Reserve()
 	if d.Inodes == 0 {
@@ -70,14 +68,14 @@ func (d Disk) Spare() (bytes, inodes int64) {
 	return d.FreeBytes - bytes, d.FreeInodes - inodes
 }
 
-// Full reports whether there is no room for more output: for a piece of it, or for a file.
+// Full reports whether the spare space is too small for another write or another file of output.
 func (d Disk) Full() bool {
 	bytes, inodes := d.Spare()
 	return bytes < copyBytes || inodes < newInodes
 }
 
-// Wanted returns how much old output should go so that new output has room: nothing until
-// the free room is within a quarter of the reserve, then enough to be half of it away.
+// Wanted returns how much old output should be deleted to make room for new output. It is zero until the spare space
+// falls below a quarter of the reserve, and then enough to bring the spare space back to half of the reserve.
 func (d Disk) Wanted() (bytes, inodes int64) {
 	reservedBytes, reservedInodes := d.Reserve()
 	spareBytes, spareInodes := d.Spare()
@@ -90,7 +88,7 @@ func (d Disk) Wanted() (bytes, inodes int64) {
 	return bytes, inodes
 }
 
-// Used returns which parts of the bytes and of the inodes are in use, from 0 to 1.
+// Used returns the fractions of the bytes and of the inodes that are in use, from 0 to 1.
 func (d Disk) Used() (bytes, inodes float64) {
 	return usedPart(d.Bytes, d.FreeBytes), usedPart(d.Inodes, d.FreeInodes)
 }
@@ -102,40 +100,39 @@ func usedPart(all, free int64) float64 {
 	return 1 - float64(free)/float64(all)
 }
 
-// IsFull reports whether an error says that a file system, or what a user may take of it,
-// is full.
+// IsFull reports whether err means that a file system is full or a disk quota is exceeded.
 func IsFull(err error) bool { return errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) }
 
-// How much output may be stored, and for how long, before the free room is read
-// again. Others fill the disk too: what they take in between is taken from the reserve.
+// The free space is read again after this time or this amount of output. Space that other programs use between two
+// reads may therefore come out of the reserve.
 const (
 	roomFor    = time.Second
 	roomBytes  = 8 << 20
 	roomInodes = 256
-	roomPart   = 8 // of the reserve, where that is less
-	// fullFor is how long nothing is stored, without another read, once there is no room.
+	roomPart   = 8 // on a small disk, read again after this fraction of the reserve
+	// fullFor is how long writes are refused after the disk was found full, before the free space is read again.
 	fullFor = 250 * time.Millisecond
 )
 
-// room has all output together leave the reserve free. Every write asks it, and so it
-// reads the disk only now and then, and lets that much be taken.
+// room keeps the output of all attempts from using the reserve. Every write consults it, so it reads the free space
+// only periodically, and grants writes from an allowance in between.
 type room struct {
-	path string // where output lies; empty: nothing is reserved
+	path string // the root of the output; if empty, there is no reserve
 
 	mu            sync.Mutex
-	until         time.Time // of the next read, at the latest
-	full          error     // why nothing can be stored until then
-	bytes, inodes int64     // what may be taken until then
-	// What was taken and is perhaps not written yet: the file system does not count it.
+	until         time.Time // when the free space must be read again
+	full          error     // if not nil, writes fail with this error until the next read
+	bytes, inodes int64     // the allowance that remains until the next read
+	// These count the space that was granted but may not be written yet, which the file system still reports as free.
 	pendingBytes, pendingInodes int64
 }
 
-// noRoomError says why output is not stored.
+// noRoomError means that output was dropped for lack of disk space.
 type noRoomError struct{ text string }
 
 func (e *noRoomError) Error() string { return e.text }
 
-// take asks for room to write. If there is some, done must follow.
+// take reserves space for a write. If it succeeds, the caller must call done afterwards.
 func (r *room) take(bytes, inodes int64) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -153,7 +150,7 @@ func (r *room) take(bytes, inodes int64) error {
 	return nil
 }
 
-// done says that what was taken is written, or will not be.
+// done records that the write for which take reserved space has finished or was abandoned.
 func (r *room) done(bytes, inodes int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -161,11 +158,11 @@ func (r *room) done(bytes, inodes int64) {
 	r.pendingInodes -= inodes
 }
 
-// refuse stops all writes for a while, since err has just reported that the disk is full.
+// refuse rejects all writes for fullFor, after a write has failed with err because the disk is full.
 func (r *room) refuse(err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var errno syscall.Errno // without the path, which is that of one attempt
+	var errno syscall.Errno // omit the path, because other attempts will report this error too
 	errors.As(err, &errno)
 	r.full, r.until = &noRoomError{errno.Error()}, time.Now().Add(fullFor)
 }
@@ -178,7 +175,7 @@ func (r *room) refreshLocked(now time.Time, bytes, inodes int64) {
 	}
 	d, err := ReadDisk(r.path)
 	if err != nil {
-		return // the write says more
+		return // allow the write, which will report a more specific error
 	}
 	spareBytes, spareInodes := d.Spare()
 	spareBytes -= r.pendingBytes
@@ -195,7 +192,7 @@ func (r *room) refreshLocked(now time.Time, bytes, inodes int64) {
 	}
 }
 
-// noRoom is the error of output for which there is no room beside the reserve.
+// noRoom returns the error for output that does not fit without using the reserve.
 func (d Disk) noRoom(path string, bytes bool) error {
 	reservedBytes, reservedInodes := d.Reserve()
 	free, reserved := fmt.Sprintf("%d inodes", d.FreeInodes), fmt.Sprint(reservedInodes)

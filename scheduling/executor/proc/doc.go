@@ -60,8 +60,9 @@
 // forks run on threads that live as long as the Manager. The kernel clears the signal for set-uid programs. The next
 // [New] on the same directory kills any survivors before it accepts work.
 //
-// An attempt that was started under contact is killed when its stop_after has passed since the latest contact, even if
-// contact is restored in the meantime. That time can grow with the attempt's age: see StartRequest.StopAfterUpper.
+// Contact is the last time at which the leader confirmed this node's work. An attempt with a StartRequest.ContactBase
+// is killed (fenced) once its stop_after has passed since the latest contact, even if contact is restored afterwards.
+// That time can grow with the attempt's age: see StartRequest.StopAfterUpper.
 //
 // # Limits and users
 //
@@ -108,8 +109,8 @@
 // when the bytes were written, add at most 24 KiB and a tenth of its size to each segment. No messages are inserted
 // into the output; a reader detects missing parts from the offsets.
 //
-// With PackOutput, the segments and marks of both streams are records in a single file until they exceed 32 KiB, so
-// that a short attempt creates one file and no directory.
+// With PackOutput, the segments and marks of both streams are records in a single file, called a pack, until they
+// exceed 32 KiB. A short attempt thus creates one file and no directory.
 //
 // The streams of attempts that have exceeded their limit are copied one at a time, so that together they take at most one
 // core. A program that writes faster blocks on its own pipe, without affecting programs within their limits. If a file

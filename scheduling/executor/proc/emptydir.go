@@ -11,7 +11,7 @@ const (
 	// emptyDir replaces a missing home as the working directory. It is empty and only root can write to it, so that a
 	// command such as "find . -delete" cannot affect files that it was not meant for.
 	emptyDir = "/run/rota-empty"
-	// firstUserID is the lowest uid that distributions give to people.
+	// firstUserID is the lowest uid that distributions assign to human users.
 	firstUserID = 1000
 )
 
@@ -27,7 +27,7 @@ func dirOrEmpty(dir string) string {
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return dir
 	}
-	if !hasEntries(filepath.Dir(filepath.Clean(dir))) { // the parent looks like a disk that is not mounted
+	if !hasEntries(filepath.Dir(filepath.Clean(dir))) { // an empty parent may be an unmounted disk
 		return dir
 	}
 	if os.MkdirAll(emptyDir, 0o555) != nil || os.Chmod(emptyDir, 0o555) != nil {

@@ -28,7 +28,7 @@ func (r *Result) ErrorLine() string {
 	if len(stops) == 0 {
 		return likeliestLine(r.Tail, r.ErrorTail)
 	}
-	const brokenPipe = "141" // the command that was stopped has printed nothing about it
+	const brokenPipe = "141" // a command killed by SIGPIPE prints no error message
 	stop := stops[len(stops)-1]
 	line := likeliestLine(failedLine().ReplaceAll(r.Tail, nil), failedLine().ReplaceAll(r.ErrorTail, nil))
 	if line == "" || string(stop[2]) == brokenPipe {

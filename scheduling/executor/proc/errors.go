@@ -2,27 +2,25 @@ package proc
 
 import "errors"
 
-// Refusals: nothing was started and no result follows. Compare with errors.Is.
+// These errors are refusals of a start: nothing was started, and no result follows. Compare with errors.Is.
 var (
 	// ErrInvalid means that the request cannot be carried out as written.
 	ErrInvalid = errors.New("invalid request")
-	// ErrRepeated means that the ID is known already: live, ended or tombstoned.
+	// ErrRepeated means that a live, ended or tombstoned attempt already has this ID.
 	ErrRepeated = errors.New("attempt is known already")
-	// ErrExpired means that the start's expiry or its contact has passed.
+	// ErrExpired means that the start request has expired, or its contact has lapsed.
 	ErrExpired = errors.New("start has expired")
 	// ErrKilled means that a kill arrived before the fork.
 	ErrKilled = errors.New("killed before it started")
-	// ErrExhausted means that the kernel had no process, memory or file
-	// descriptor to give. It may have one a moment later.
+	// ErrExhausted means that the kernel ran out of processes, memory or file descriptors. A retry may succeed.
 	ErrExhausted = errors.New("out of processes, memory or file descriptors")
-	// ErrJournal means that the record that must precede a start or follow a
-	// decision could not be written.
+	// ErrJournal means that a required record could not be written to the journal.
 	ErrJournal = errors.New("cannot write the journal")
 	// ErrClosed means that the Manager is closing or closed.
 	ErrClosed = errors.New("process manager is closed")
 )
 
-// Other errors.
+// These errors are not refusals of a start.
 var (
 	// ErrUnknown means that no attempt has this ID.
 	ErrUnknown = errors.New("unknown attempt")

@@ -9,29 +9,27 @@ import (
 )
 
 const (
-	// What has appeared since a SIGKILL gets one too, after a pause that doubles
-	// from the first to the second of these.
+	// SIGKILL is repeated to reach newly forked processes. The delay doubles from minKillPause to maxKillPause.
 	minKillPause = 20 * time.Millisecond
 	maxKillPause = time.Second
-	// Leftovers are scanned for again after a pause that doubles from the first
-	// to the second of these.
+	// The delay between scans for leftover processes doubles from minLeftoverPause to maxLeftoverPause.
 	minLeftoverPause = time.Millisecond
 	maxLeftoverPause = 250 * time.Millisecond
 )
 
-// act does what is due on a process that is still there.
+// act sends the signal that is due, if any, to an attempt whose main process is still running.
 func (a *attempt) act() {
 	a.mu.Lock()
 	sig, due := a.dueLocked(time.Now(), a.reason != "")
 	a.interrupted = a.interrupted || due && (sig != unix.SIGKILL || a.container)
 	a.mu.Unlock()
 	if due {
-		_ = a.signal(sig) // what could not be listed is tried again at the next round
+		_ = a.signal(sig) // processes that could not be listed are signaled in the next round
 	}
 }
 
-// dueLocked says which signal is due to an attempt that is to end, and moves it
-// to the next stage.
+// dueLocked returns the signal that is due now, if any, and schedules the next SIGKILL. end says whether the attempt
+// is being terminated.
 func (a *attempt) dueLocked(now time.Time, end bool) (sig unix.Signal, due bool) {
 	switch {
 	case !end:
@@ -64,7 +62,7 @@ func (a *attempt) signal(sig unix.Signal) error {
 		return nil
 	}
 	if a.control != nil {
-		_ = a.signalMain(sig) // ESRCH: it is over
+		_ = a.signalMain(sig) // ESRCH means that the init has exited
 		if sig == unix.SIGKILL {
 			a.group.Kill()
 		}
@@ -72,18 +70,18 @@ func (a *attempt) signal(sig unix.Signal) error {
 	}
 	sigs := []unix.Signal{sig}
 	if sig == unix.SIGTERM {
-		sigs = append(sigs, unix.SIGCONT) // the stopped ones could not hear it
+		sigs = append(sigs, unix.SIGCONT) // a stopped process handles SIGTERM only after it is continued
 	}
 	members, err := a.orphan.members(&a.identity, a.loginProcesses()...)
 	if sig != unix.SIGKILL {
 		members = append(members, a.onlyInCgroup(members)...)
 	}
 	if sig == unix.SIGKILL {
-		_ = a.signalMain(sig) // first, so that it cannot see a child die and then exit with 0
+		_ = a.signalMain(sig) // kill the main process first, so that it cannot see a child die and exit with 0
 		a.group.Kill()
 	}
 	for _, s := range sigs {
-		_ = unix.Kill(-a.pid, s) // ESRCH: no group any more, and nothing to do
+		_ = unix.Kill(-a.pid, s) // ESRCH means that the process group is already gone
 	}
 	for _, p := range members {
 		if p.pgrp != a.pid {
@@ -111,18 +109,17 @@ func (a *attempt) onlyInCgroup(known []procStat) (found []procStat) {
 	if len(found) == 0 {
 		return nil
 	}
-	// A process outside the cgroup may have been given one of these PIDs before it was read.
+	// List the cgroup again, because an unrelated process may have reused a PID before readStat read it.
 	current := a.group.Members()
 	return slices.DeleteFunc(found, func(p procStat) bool { return !slices.Contains(current, p.pid) })
 }
 
-// signalMain reaches the process that was forked, and never another one.
+// signalMain signals the forked process through its pidfd, so the signal cannot reach a process that has reused the PID.
 func (a *attempt) signalMain(sig unix.Signal) error {
 	return unix.PidfdSendSignal(a.pidfd, sig, nil, 0)
 }
 
-// clearLeftovers ends what the main process left behind, and returns once
-// nothing of it is there.
+// clearLeftovers terminates the processes that outlive the main process, and returns when all of them are gone.
 func (a *attempt) clearLeftovers() (err error) {
 	if a.control != nil {
 		err = a.awaitInit()
@@ -145,9 +142,8 @@ func (a *attempt) clearLeftovers() (err error) {
 	}
 }
 
-// gone reports whether anything is left behind that is known of. A control group is
-// sure of what it holds; but root may have moved a process out of it, so that it
-// is not the only one to be asked.
+// gone reports whether all known processes of the attempt are gone. sure is false if the caller must scan again. An
+// empty cgroup is not sufficient, because root may have moved a process out of it.
 func (a *attempt) gone() (gone, sure bool) {
 	if !a.group.Remove() {
 		return false, true
@@ -159,7 +155,7 @@ func (a *attempt) gone() (gone, sure bool) {
 	return !left && len(a.loginProcesses()) == 0, !unsure || a.group != nil
 }
 
-// reap frees the main process and returns how it ended, and what it has used.
+// reap reaps the main process, releases its descriptors and timers, and returns its wait status and resource usage.
 func (a *attempt) reap() (status unix.WaitStatus, used unix.Rusage) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -192,14 +188,13 @@ func (a *attempt) reap() (status unix.WaitStatus, used unix.Rusage) {
 	return status, used
 }
 
-// ends waits for the ends of all attempts with one goroutine. What has ended by itself
-// and left nothing behind, as most does, is ended there, together with what has ended
-// meanwhile: one read of the orphans, one write to the journal. Everything else, and
-// what is to be killed, gets a goroutine of its own.
+// ends waits for the exits of all attempts in one goroutine. Most attempts exit by themselves and leave nothing
+// behind. ends completes those in batches, with one check for orphans and one journal write per batch. Any other
+// attempt, including one that must be killed, gets its own goroutine.
 type ends struct {
 	m     *Manager
 	watch *watch
-	// over are the attempts whose main process has ended. Only the watch uses it.
+	// over holds the attempts whose main process has exited. Only the goroutine of watch uses it.
 	over []*attempt
 }
 
@@ -211,8 +206,8 @@ func newEnds(m *Manager) (e *ends, err error) {
 	return e, nil
 }
 
-// await sees to the end of an attempt that has just started. What is to be killed
-// already, or says itself when it ends, has an owner from the beginning.
+// await starts the timeout of a newly started attempt and arranges for its exit to be handled. An attempt that is
+// already being killed, or that has an init, gets an owner goroutine at once.
 func (e *ends) await(a *attempt, timeout time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -230,14 +225,14 @@ func (e *ends) await(a *attempt, timeout time.Duration) {
 	a.ownLocked()
 }
 
-// note takes an attempt whose main process is over, unless it has an owner.
+// note queues an attempt whose main process has exited for conclude, unless the attempt has an owner goroutine.
 func (e *ends) note(a *attempt) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.own == nil {
 		return
 	}
-	if !hasExited(a.pidfd) { // over, but a tracer that does not wait keeps it from us
+	if !hasExited(a.pidfd) { // the process has exited, but a ptrace tracer has not released it yet
 		a.ownLocked()
 		return
 	}
@@ -245,7 +240,7 @@ func (e *ends) note(a *attempt) {
 	e.over = append(e.over, a)
 }
 
-// conclude ends what note has taken.
+// conclude completes the attempts that note has queued.
 func (e *ends) conclude() {
 	if len(e.over) == 0 {
 		return
@@ -265,8 +260,8 @@ func (e *ends) conclude() {
 	e.m.endAll(done, results)
 }
 
-// leftNothing reports whether an attempt whose main process has ended, while there are no
-// orphans, is over with it. No if that cannot be said without waiting for something.
+// leftNothing reports whether an attempt can be completed without blocking, and if so removes its cgroup. The main
+// process must have exited, and there must be no orphans.
 func (a *attempt) leftNothing() bool {
 	if !a.limits.None() || slices.ContainsFunc(a.pipes, (*pipe).printed) {
 		return false
@@ -274,7 +269,7 @@ func (a *attempt) leftNothing() bool {
 	return a.group.Remove()
 }
 
-// ownLocked gives the attempt a goroutine that sees to its end, unless it has one.
+// ownLocked starts the attempt's owner goroutine, unless it is already running.
 func (a *attempt) ownLocked() {
 	if a.own == nil {
 		return
@@ -282,13 +277,13 @@ func (a *attempt) ownLocked() {
 	if a.unwatch != nil {
 		a.unwatch()
 	}
-	_ = unix.SetNonblock(a.pidfd, true) // fails never on an open descriptor
+	_ = unix.SetNonblock(a.pidfd, true) // cannot fail on an open descriptor
 	a.poll = os.NewFile(uintptr(a.pidfd), "pidfd")
 	go a.own()
 	a.own = nil
 }
 
-// endAll ends attempts that this Manager has admitted.
+// endAll publishes the results of attempts that this Manager has admitted, and stops counting them as running.
 func (m *Manager) endAll(of []*attempt, results []*Result) {
 	if len(of) == 0 {
 		return
@@ -320,6 +315,5 @@ func (m *Manager) publish(of []*attempt, results []*Result) {
 
 func (m *Manager) end(a *attempt, r *Result) { m.endAll([]*attempt{a}, []*Result{r}) }
 
-// endSoon ends an attempt outside of Start, whose caller may hold locks that
-// OnEnd wants.
+// endSoon ends an attempt in a new goroutine, because the caller of Start may hold locks that OnEnd needs.
 func (m *Manager) endSoon(a *attempt, r *Result) { go m.end(a, r) }

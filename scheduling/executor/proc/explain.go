@@ -16,11 +16,10 @@ import (
 // shebangBytes is how much of a file the kernel reads to find out how to run it.
 const shebangBytes = 256
 
-const byteOrderMark = "\xEF\xBB\xBF" // which some editors write before UTF-8
+const byteOrderMark = "\xEF\xBB\xBF" // some editors write this at the start of a UTF-8 file
 
-// explain turns the bare errno of a failed fork and exec into what a person can act on:
-// the kernel does not say which of folder, program and interpreter it means. It reads
-// files, and may hang where their file system does.
+// explain turns the errno of a failed fork and exec into an actionable message. The errno does not say whether the
+// directory, the program or its interpreter is at fault. explain reads files, so it blocks if their file system hangs.
 func explain(path string, req StartRequest, err error) string {
 	// A directory that the user may not reach is reported below, together with the user.
 	if st, serr := os.Stat(req.Dir); serr != nil && !errors.Is(serr, os.ErrPermission) || serr == nil && !st.IsDir() {
@@ -39,7 +38,7 @@ func explain(path string, req StartRequest, err error) string {
 	}
 	text += ": " + err.Error()
 	if req.PrivateTmp && errors.Is(err, unix.ENOENT) && (HiddenByPrivateTmp(file) || HiddenByPrivateTmp(req.Dir)) {
-		return text + ": private_tmp hides what this node has in /tmp and /var/tmp"
+		return text + ": private_tmp hides this node's files in /tmp and /var/tmp"
 	}
 	if why := diagnose(file, req.Dir, err); why != "" {
 		text += ": " + why
@@ -47,7 +46,7 @@ func explain(path string, req StartRequest, err error) string {
 	return text
 }
 
-// errnoOf returns the bare error of a file, whose path stands before it already.
+// errnoOf removes the path from a file error, for messages that already name the path.
 func errnoOf(err error) error {
 	var of *os.PathError
 	if errors.As(err, &of) {
@@ -56,13 +55,13 @@ func errnoOf(err error) error {
 	return err
 }
 
-// diagnose says what about a file keeps it from being run; "" if nothing is to be seen.
+// diagnose returns the reason why a file cannot be executed, or "" if it finds none.
 func diagnose(file, dir string, err error) string {
 	st, serr := os.Stat(file)
 	switch {
 	case errors.Is(serr, os.ErrNotExist):
 		if trimmed := strings.TrimSpace(file); trimmed != file && exists(trimmed) {
-			return "there is one whose name has no white space around it"
+			return "the file exists without the white space around its name"
 		}
 		program, _, _ := strings.Cut(file, " ")
 		if st, err := os.Stat(program); err == nil && st.Mode().IsRegular() {
@@ -72,9 +71,9 @@ func diagnose(file, dir string, err error) string {
 	case serr != nil:
 		return ""
 	case st.IsDir():
-		return "it is a folder, not a program"
+		return "it is a directory, not a program"
 	case !st.Mode().IsRegular():
-		return "it is no file that can be run"
+		return "it is not a regular file"
 	case errors.Is(err, unix.EACCES) && isNoexec(file):
 		return "its file system is mounted noexec: move the program, or name its interpreter as the command"
 	case errors.Is(err, unix.EACCES) && st.Mode()&0o111 == 0:
@@ -86,7 +85,7 @@ func diagnose(file, dir string, err error) string {
 	}
 	defer f.Close()
 	head := make([]byte, shebangBytes)
-	n, _ := io.ReadFull(f, head) // a short file is a whole one
+	n, _ := io.ReadFull(f, head) // the file may be shorter than the buffer
 	head = head[:n]
 	if line, script := bytes.CutPrefix(head, []byte("#!")); script {
 		line, _, _ = bytes.Cut(line, []byte("\n"))
@@ -105,12 +104,12 @@ func diagnose(file, dir string, err error) string {
 	case bytes.HasPrefix(bytes.TrimSpace(head), []byte("#!")):
 		return "white space precedes its #!, which must be the first two characters of the file"
 	case bytes.IndexByte(head, 0) >= 0:
-		return "it is neither a script nor a program of Linux"
+		return "it is neither a script nor a Linux program"
 	}
 	return `the file has no #! line: add one such as #!/bin/sh, or have a shell run it`
 }
 
-// diagnoseScript looks at what stands behind the #! of a script.
+// diagnoseScript checks the interpreter of a script. line is the text after the #!.
 func diagnoseScript(line, dir string, err error) string {
 	interpreter, _, _ := strings.Cut(strings.Trim(line, " \t"), " ")
 	interpreter, _, _ = strings.Cut(interpreter, "\t")
@@ -134,7 +133,7 @@ func diagnoseScript(line, dir string, err error) string {
 	return ""
 }
 
-// diagnoseBinary looks at what a program was built for.
+// diagnoseBinary checks that an ELF program suits this node's processor, and that its dynamic loader exists.
 func diagnoseBinary(f *os.File) string {
 	program, err := elf.NewFile(f)
 	if err != nil {

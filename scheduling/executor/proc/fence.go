@@ -15,8 +15,8 @@ func (m *Manager) Contact(_ context.Context, base int64) error {
 	return nil
 }
 
-// renewLocked first condemns what an unnoticed lapse covers, then renews. A
-// base that lies ahead of us can only be a mistake and counts as now.
+// renewLocked advances the contact time to base. It first kills the attempts whose contact has already lapsed, so that
+// a late renewal cannot save them. A base in the future must be a mistake, and is treated as now.
 func (m *Manager) renewLocked(now, base int64) {
 	m.fenceLocked(now)
 	base = min(base, now)
@@ -27,15 +27,15 @@ func (m *Manager) renewLocked(now, base int64) {
 	m.rearmLocked()
 }
 
-// rearmLocked has tick work out the next lapse again.
+// rearmLocked wakes tick, so that it recomputes the time of the next lapse.
 func (m *Manager) rearmLocked() {
 	select {
 	case m.rearm <- struct{}{}:
-	default: // it will already
+	default: // a wake-up is already pending
 	}
 }
 
-// lapse returns the monotonic time at which the attempt is killed if no contact follows the given one (rule 27).
+// lapse returns the monotonic time at which the attempt is killed unless contact is renewed (protocol rule 27).
 func (a *attempt) lapse(contact int64) int64 {
 	return contact + int64(a.stopAfter.ForAge(model.Duration(contact-a.admitted)))
 }
@@ -65,8 +65,7 @@ func (m *Manager) fenceLocked(now int64) (next int64) {
 	return next
 }
 
-// tick watches the contact and collects orphans that died between the ends of
-// attempts.
+// tick runs until Close. It kills attempts whose contact lapses, and periodically reaps dead orphans.
 func (m *Manager) tick() {
 	defer m.ticker.Done()
 	t := time.NewTimer(tickEvery)
@@ -78,7 +77,7 @@ func (m *Manager) tick() {
 		case <-m.rearm:
 		case <-t.C:
 		}
-		if time.Since(tidied) >= tickEvery { // the timer never runs out while contact is renewed
+		if time.Since(tidied) >= tickEvery { // check the time, because each renewal resets the timer
 			m.orphans.reap()
 			m.groups.Retry()
 			m.oom.update(Mono())
@@ -88,7 +87,7 @@ func (m *Manager) tick() {
 	}
 }
 
-// untilLapse fences if it is time, and returns when to look again.
+// untilLapse kills the attempts whose contact has lapsed, and returns the time until the next check.
 func (m *Manager) untilLapse() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()

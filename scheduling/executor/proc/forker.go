@@ -16,29 +16,26 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
 )
 
-// forkers is a small pool of OS threads that fork, and see to what comes of it. The
-// parent-death signal of a child fires when the thread that forked it ends, so
-// these threads live until stop, which is also the last resort against a child
-// that outlives everything else.
+// forkers is a small pool of locked OS threads that fork processes. A child gets its parent-death signal when the
+// thread that forked it exits, so the threads live until stop, which thereby also kills any remaining children.
 //
-// To hand something to such a thread and wait for the outcome wakes two threads,
-// which costs as much as a tenth of a fork. So they take turns from a queue without
-// going to sleep in between, and no goroutine waits for the outcome: the thread handles it.
+// Passing a request to such a thread and waiting for the result would wake two threads, which costs a tenth as much as the fork.
+// The threads therefore take requests (turns) from a queue without sleeping in between, and handle the results themselves.
 type forkers struct {
 	done sync.WaitGroup
 	size atomic.Int32
 
 	mu      sync.Mutex
-	work    *sync.Cond // there is a turn to take, or an end
+	work    *sync.Cond // signaled when a turn is queued or the pool is stopped
 	queue   []turn
-	idle    int    // threads that wait for a turn
-	taken   uint64 // turns so far
-	watched bool   // after forkerTimeout it is checked whether turns are taken
+	idle    int    // the number of threads that are waiting for a turn
+	taken   uint64 // the number of turns taken from the queue so far
+	watched bool   // a check of the queue's progress is scheduled; see watchLocked
 	closed  bool
 }
 
-// turn is what waits for a thread. Either run is called, on the thread, or refuse: when
-// ctx has ended or the expiry (Mono, ns; 0: none) has come before there was one.
+// turn is a queued request for a forking thread. Either run is called on such a thread, or refuse is called because
+// ctx ended or expiry passed during the wait. expiry is in Mono nanoseconds, or 0 for none.
 type turn struct {
 	ctx    context.Context
 	expiry int64
@@ -46,7 +43,7 @@ type turn struct {
 	refuse func(error)
 }
 
-// refusal says why a turn need not wait any more, if so.
+// refusal returns an error if the turn has expired or its context has ended.
 func (t *turn) refusal() error {
 	if t.expiry != 0 && Mono() >= t.expiry {
 		return ErrExpired
@@ -56,9 +53,8 @@ func (t *turn) refusal() error {
 
 const (
 	maxForkers = 32
-	// forkerTimeout is how long no turn may be taken from the queue before there is
-	// one more thread: an exec can hang on a file system that has gone away, and must
-	// not hang the others.
+	// forkerTimeout is how long the queue may make no progress before a thread is added. An exec can hang on an
+	// unresponsive file system, and must not block other starts.
 	forkerTimeout = 50 * time.Millisecond
 )
 
@@ -67,27 +63,26 @@ type forkJob struct {
 	argv  []string
 	attr  syscall.ProcAttr
 	group *cgroup.Group
-	cred  *syscall.Credential // nil: as this process
-	umask *int                // nil: this process's
-	// isolated: it is the init of a namespace of pids.
+	cred  *syscall.Credential // nil keeps this process's credentials
+	umask *int                // nil keeps this process's umask
+	// isolated makes the child the init of a new PID namespace.
 	isolated bool
-	// outlives: it learns of this process's death by itself, and has work to do then.
+	// outlives disables the parent-death signal, for a child that detects this process's death itself and then cleans up.
 	outlives bool
-	// privateTmp: it has a /tmp of its own.
+	// privateTmp gives the child its own /tmp and /var/tmp.
 	privateTmp bool
-	// noNewPrivs: it gains no rights by an exec, and neither does any later fork of the same
-	// thread.
+	// noNewPrivs sets no_new_privs on the forking thread, which affects this child and all later children of that thread.
 	noNewPrivs bool
-	check      func() error // the last one before the fork
+	check      func() error // called immediately before the fork; an error cancels the fork
 }
 
 type forkReply struct {
 	pid     int
 	pidfd   int
 	at      int64 // when the exec was confirmed, Mono ns
-	refused error // nothing was forked
-	err     error // from fork or exec
-	stray   error // the thread could not leave the group
+	refused error // if not nil, the reason why no fork was attempted
+	err     error // the error of the fork or the exec
+	stray   error // if not nil, the thread could not leave the attempt's cgroup
 }
 
 func newForkers(n int) *forkers {
@@ -110,15 +105,14 @@ func (f *forkers) grow() {
 	<-ready
 }
 
-// lock finds a thread that is not the first one of the process, and forks on
-// it. Adopted orphans hang off the first thread; as long as none of our own
-// children do, the two are distinguished by the list they are on.
+// lock locks an OS thread other than the main thread, and runs turns on it. The kernel lists adopted orphans as children of
+// the main thread. Because that thread never forks, orphans can be distinguished from the attempts' main processes.
 func (f *forkers) lock(ready chan<- struct{}) {
 	runtime.LockOSThread()
 	if unix.Gettid() == unix.Getpid() {
 		other := make(chan struct{})
 		go f.lock(other)
-		<-other // holding on to the first thread until another one is taken
+		<-other // occupy the main thread until the new goroutine has locked another
 		runtime.UnlockOSThread()
 		close(ready)
 		return
@@ -129,14 +123,13 @@ func (f *forkers) lock(ready chan<- struct{}) {
 	for {
 		t, more := f.next()
 		if !more {
-			return // and so the thread ends, which is locked
+			return // the thread is locked, so it exits with this goroutine
 		}
 		t.run()
 	}
 }
 
-// fork makes the thread what the child is to inherit from it, forks, and makes
-// it what it was.
+// fork gives the calling thread the cgroup, mounts and umask that the child must inherit, forks, and then restores them.
 func (j *forkJob) fork() (r forkReply) {
 	r.pidfd = -1
 	j.attr.Sys = &syscall.SysProcAttr{
@@ -177,12 +170,12 @@ func (j *forkJob) fork() (r forkReply) {
 	}
 	if r.refused = j.check(); r.refused == nil {
 		r.pid, r.err = syscall.ForkExec(j.path, j.argv, &j.attr)
-		r.at = Mono() // here: on a busy machine the caller hears of it much later
+		r.at = Mono() // read the clock here, because on a busy machine the caller may run much later
 	}
 	return r
 }
 
-// put has a thread take the turn. It must not be called after stop.
+// put queues a turn. It must not be called after stop.
 func (f *forkers) put(t turn) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -193,7 +186,7 @@ func (f *forkers) put(t turn) {
 	}
 }
 
-// next waits for a turn. There are no more once the forkers are stopped.
+// next waits for a turn. It returns false once the pool is stopped and the queue is empty.
 func (f *forkers) next() (t turn, more bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -211,7 +204,7 @@ func (f *forkers) next() (t turn, more bool) {
 	return t, true
 }
 
-// watchLocked checks after forkerTimeout whether the threads still take turns.
+// watchLocked schedules a check after forkerTimeout, which refuses expired turns and adds a thread if the queue is stuck.
 func (f *forkers) watchLocked() {
 	if f.watched {
 		return
@@ -234,8 +227,8 @@ func (f *forkers) watchLocked() {
 	})
 }
 
-// checkQueue takes from the queue what need not wait any more, and reports whether something
-// does and none was taken since so many had been.
+// checkQueue removes and returns the expired and cancelled turns. stuck is true if other turns are waiting and f.taken
+// still equals before.
 func (f *forkers) checkQueue(before uint64) (over []turn, stuck bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -249,9 +242,8 @@ func (f *forkers) checkQueue(before uint64) (over []turn, stuck bool) {
 	return over, len(f.queue) > 0 && f.taken == before
 }
 
-// do forks on one of the threads and waits for the outcome; when ctx ends or the
-// expiry (Mono, ns; 0: none) comes before a thread is free, nothing was forked. It must
-// not be called after stop.
+// do forks on one of the threads and waits for the result. It refuses the fork if ctx ends or expiry passes before a
+// thread is free. expiry is in Mono nanoseconds, or 0 for none. do must not be called after stop.
 func (f *forkers) do(ctx context.Context, expiry int64, j forkJob) forkReply {
 	reply := make(chan forkReply, 1)
 	f.put(turn{
@@ -262,7 +254,7 @@ func (f *forkers) do(ctx context.Context, expiry int64, j forkJob) forkReply {
 	return <-reply
 }
 
-// stop ends the threads; what they forked and still lives gets SIGKILL.
+// stop terminates the threads. Their surviving children get SIGKILL as the parent-death signal.
 func (f *forkers) stop() {
 	f.mu.Lock()
 	f.closed = true

@@ -19,8 +19,8 @@ type idleWatch struct {
 	reached bool
 }
 
-// watchIdle starts the idle timeout of an attempt that has just started, if it has one. Output does not reset the timer,
-// which would cost a task that prints much. Instead, the timer sets itself for the remaining time when it fires.
+// watchIdle starts the idle timeout of a newly started attempt, if it has one. Resetting the timer on each write would
+// be expensive for a verbose task, so the timer instead reschedules itself for the remaining time when it fires.
 func (a *attempt) watchIdle(req *StartRequest) {
 	if req.IdleTimeout == 0 {
 		return
@@ -44,10 +44,10 @@ func (a *attempt) checkIdle() (stop bool) {
 	}
 	now, w := time.Now(), &a.idle
 	switch {
-	case w.pulling: // only the container, and not the pull, runs in the attempt's group
+	case w.pulling: // the attempt's cgroup stays empty until the image is pulled and the container starts
 		w.pulling = len(a.group.Members()) == 0
 		a.out.activity.restart(now)
-	case slices.ContainsFunc(a.pipes, (*pipe).hasUnread): // this process was too slow, not the task
+	case slices.ContainsFunc(a.pipes, (*pipe).hasUnread): // the task has printed, but its output is still unread
 		a.out.activity.restart(now)
 	}
 	left := w.limit - a.out.activity.silence(now)

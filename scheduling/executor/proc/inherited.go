@@ -13,23 +13,21 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// What the shell, script or service that started this process had open, ignored or
-// blocked would reach every attempt, through fork and exec. An attempt gets none of it;
-// see also unblockSignals. What an operator sets for a service on purpose is passed on:
-// resource limits, nice value, CPU affinity.
+// This process inherits open files, ignored signals and blocked signals from the shell or service that started it. The
+// functions in this file keep attempts from inheriting them in turn. Settings that an operator chooses deliberately
+// are still passed on: resource limits, the nice value and the CPU affinity.
 
-// dropInherited keeps open files and ignored signals from what is started later.
+// dropInherited prevents child processes from inheriting this process's open files and ignored signals.
 func dropInherited() error {
 	return errors.Join(closeFilesOnExec(), catchIgnoredSignals())
 }
 
-// closeFilesOnExec marks every open file but the standard ones. A fork that means to pass
-// one on names it.
+// closeFilesOnExec sets close-on-exec on all descriptors above 2. A fork must explicitly list any that it passes on.
 func closeFilesOnExec() error {
 	if unix.CloseRange(3, ^uint(0), unix.CLOSE_RANGE_CLOEXEC) == nil {
 		return nil
 	}
-	return markFiles() // Linux before 5.11
+	return markFiles() // the fallback for Linux before 5.11
 }
 
 func markFiles() error {
@@ -41,7 +39,7 @@ func markFiles() error {
 	for _, name := range names {
 		fd, err := strconv.Atoi(name.Name())
 		if err != nil {
-			return fmt.Errorf("%s is no file descriptor: %w", filepath.Join(dir, name.Name()), err)
+			return fmt.Errorf("%s is not a file descriptor: %w", filepath.Join(dir, name.Name()), err)
 		}
 		if fd > 2 {
 			unix.CloseOnExec(fd)
@@ -50,13 +48,12 @@ func markFiles() error {
 	return nil
 }
 
-// catchIgnoredSignals handles the signals that this process ignores, by doing nothing: a
-// handler is gone after an exec, but what is ignored stays so. Go handles most signals
-// anyway, but not SIGTSTP, SIGTTIN and SIGTTOU. Signals 32 and 33 stay ignored where they were,
-// as below make: they are the C library's, which sets them itself where it needs them.
+// catchIgnoredSignals installs a no-op handler for each ignored signal, because exec resets handlers but keeps ignored
+// signals ignored. Go already handles most signals, but not SIGTSTP, SIGTTIN and SIGTTOU. Signals 32 and 33 stay
+// ignored if they were, as under make. They belong to the C library, which sets them up when it needs them.
 func catchIgnoredSignals() error {
 	ignored, err := ignoredSignals()
-	if len(ignored) > 0 { // none would mean all
+	if len(ignored) > 0 { // with an empty list, Notify would catch all signals
 		signal.Notify(make(chan os.Signal, 1), ignored...)
 	}
 	return err
@@ -72,7 +69,7 @@ func ignoredSignals() (ignored []os.Signal, err error) {
 	line, _, _ := bytes.Cut(rest, []byte("\n"))
 	mask, err := strconv.ParseUint(string(line), 16, 64)
 	if err != nil {
-		return nil, fmt.Errorf("the line SigIgn of %s: %w", path, err)
+		return nil, fmt.Errorf("parse the SigIgn line of %s: %w", path, err)
 	}
 	for i := range 64 {
 		if mask&(1<<i) != 0 {
@@ -82,26 +79,23 @@ func ignoredSignals() (ignored []os.Signal, err error) {
 	return ignored, nil
 }
 
-// unblockSignals has what the calling thread forks begin with no signal blocked. The
-// thread must be locked.
+// unblockSignals clears the signal mask of the calling thread, which its children inherit. The thread must be locked.
 func unblockSignals() {
-	_ = unix.PthreadSigmask(unix.SIG_SETMASK, &unix.Sigset_t{}, nil) // fails for bad arguments alone
+	_ = unix.PthreadSigmask(unix.SIG_SETMASK, &unix.Sigset_t{}, nil) // fails only for invalid arguments
 }
 
-// oomScore is the name of the file that says how willingly the kernel kills a process for
-// want of memory.
+// oomScore is the file in /proc/PID that adjusts how likely the OOM killer is to choose a process.
 const oomScore = "oom_score_adj"
 
-// isOOMProtected reports whether the kernel is to kill this process later than others. That is
-// meant for the service, and not for a job that needs too much.
+// isOOMProtected reports whether this process has a negative OOM score adjustment. That protection is meant for the
+// service, and jobs must not inherit it.
 func isOOMProtected() bool {
 	text, err := os.ReadFile("/proc/self/" + oomScore)
 	return err == nil && bytes.HasPrefix(text, []byte("-"))
 }
 
-// resetOOMScore makes a process that has just been forked one like others. Before that it has
-// hardly run: a fork returns at the exec. On a busy machine it may have forked all the same,
-// and what it has forked is reset as well.
+// resetOOMScore removes the inherited OOM protection from a newly forked process. The process has usually barely run,
+// but on a busy machine it may already have children, so those are reset too.
 func (m *Manager) resetOOMScore(pid int) {
 	if !m.oomProtected || pid <= 0 {
 		return
@@ -109,16 +103,16 @@ func (m *Manager) resetOOMScore(pid int) {
 	of := filepath.Join("/proc", strconv.Itoa(pid))
 	path := filepath.Join(of, oomScore)
 	if score, err := os.ReadFile(path); err == nil && string(score) == "0\n" {
-		return // and so is what it forks
+		return // its children inherit the score of 0
 	}
 	err := os.WriteFile(path, []byte("0"), 0)
 	if err != nil && !errors.Is(err, os.ErrNotExist) && !errors.Is(err, unix.ESRCH) {
 		m.log.Warn("cannot reset the OOM score of a job's process; if memory runs out, the kernel will protect that process as it protects rota", "pid", pid, "error", err)
 		return
 	}
-	threads, _ := filepath.Glob(filepath.Join(of, "task", "*", "children")) // fails for a bad pattern alone
+	threads, _ := filepath.Glob(filepath.Join(of, "task", "*", "children")) // fails only for a bad pattern
 	for _, thread := range threads {
-		children, _ := os.ReadFile(thread) // it may be over, with all that it had forked
+		children, _ := os.ReadFile(thread) // the thread may have exited
 		for _, child := range bytes.Fields(children) {
 			if pid, err := strconv.Atoi(string(child)); err == nil {
 				m.resetOOMScore(pid)

@@ -13,27 +13,26 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// IsolationPidns of a StartRequest: the attempt has a namespace of pids of its
-// own, see package pidns.
+// IsolationPidns is the StartRequest.Isolation that runs an attempt in its own PID namespace. See package pidns.
 const IsolationPidns = "pidns"
 
-// trialTimeout bounds the trial that shows whether this host can isolate.
+// trialTimeout limits the test of whether this host supports isolation. See tryIsolation.
 const trialTimeout = 10 * time.Second
 
-// errNoInit is of a program whose main function knows nothing of inits.
+// errNoInit means that this executable cannot act as an init process. See Options.HasInit.
 var errNoInit = errors.New("this program has no init process")
 
-// Isolation returns nil if attempts can be isolated here, else why not.
+// Isolation returns nil if this host can isolate attempts, or else the reason.
 func (m *Manager) Isolation() error { return m.isolation }
 
-// initJob is the fork of an init with that order.
+// initJob returns the forkJob that starts an init process, which reads its order from p.
 func (m *Manager) initJob(p *pidns.ControlPipe) forkJob {
 	j := forkJob{path: "/proc/self/exe", argv: []string{os.Args[0], pidns.Command}, isolated: true}
 	j.attr = syscall.ProcAttr{Dir: "/", Files: append([]uintptr{m.null.Fd(), m.null.Fd(), m.null.Fd()}, p.Files()...)}
 	return j
 }
 
-// tryIsolation makes a namespace and ends it, to learn whether that can be done.
+// tryIsolation tests whether this host supports isolation, by starting an init in a new PID namespace and killing it.
 func (m *Manager) tryIsolation(ctx context.Context) error {
 	control, err := pidns.Prepare(pidns.Order{})
 	if err != nil {
@@ -52,7 +51,7 @@ func (m *Manager) tryIsolation(ctx context.Context) error {
 	}
 	defer unix.Close(r.pidfd)
 	defer endInit(r)
-	_ = control.SetDeadline(time.Now().Add(trialTimeout)) // fails never on an open socket
+	_ = control.SetDeadline(time.Now().Add(trialTimeout)) // cannot fail on an open socket
 	msg, err := control.Read()
 	switch {
 	case err != nil:
@@ -63,7 +62,7 @@ func (m *Manager) tryIsolation(ctx context.Context) error {
 	return nil
 }
 
-// noNamespace says what a fork that made none would have needed.
+// noNamespace wraps an error from creating a PID namespace. For a permission error, it names the requirements.
 func noNamespace(err error) error {
 	if errors.Is(err, unix.EPERM) || errors.Is(err, unix.EINVAL) || errors.Is(err, unix.EACCES) {
 		return fmt.Errorf("create a PID namespace, which requires root with CAP_SYS_ADMIN or a kernel that allows user namespaces: %w", err)
@@ -71,9 +70,9 @@ func noNamespace(err error) error {
 	return fmt.Errorf("create a PID namespace: %w", err)
 }
 
-// endInit kills and reaps an init, and with it whatever it has started.
+// endInit kills and reaps an init, which also kills all processes in its namespace.
 func endInit(r forkReply) {
-	_ = unix.PidfdSendSignal(r.pidfd, unix.SIGKILL, nil, 0) // it can only be gone by now
+	_ = unix.PidfdSendSignal(r.pidfd, unix.SIGKILL, nil, 0) // fails only if the init has already exited
 	for {
 		if _, err := unix.Wait4(r.pid, nil, 0, nil); err != unix.EINTR {
 			return
@@ -81,8 +80,8 @@ func endInit(r forkReply) {
 	}
 }
 
-// isolate makes the fork of an attempt that of an init which has the same to do. An
-// error is one of a kernel that has nothing to give.
+// isolate rewrites job so that it forks an init or a container monitor, which then starts the attempt's program. An
+// error means that the kernel is out of resources.
 func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	umask := -1
 	if job.umask != nil {
@@ -95,7 +94,7 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	}
 	var sealed any = order
 	if a.container {
-		order.Env = req.Env // without the marker: what podman keeps for a user is not the attempt's
+		order.Env = req.Env // omit the marker, because podman's per-user processes do not belong to the attempt
 		sealed = podman.Order{Order: order, Container: *req.Container, Attempt: a.id}
 	}
 	control, err := pidns.Prepare(sealed)
@@ -109,16 +108,15 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	of.check = job.check
 	of.attr.Files = append(job.attr.Files, control.Files()...)
 	of.attr.Env = []string{Marker + "=" + m.mark(a.id)}
-	if a.container { // without the marker, too: a successor must let it remove the container
+	if a.container { // the monitor has no marker either, so the next Manager lets it remove the container
 		of.argv[1], of.attr.Env, of.isolated, of.outlives = podman.Command, nil, false, true
 	}
 	*job = of
 	return nil
 }
 
-// confirm waits until the init of an attempt has reported whether the program started,
-// and completes the reply to the fork with it. What is not known by the expiry, or
-// when a kill arrives, counts as started: the end of the init ends it in any case.
+// confirm waits for an attempt's init to report whether the program started, and updates r accordingly. If the request
+// expires or the attempt is killed first, the program counts as started. Killing the init ends it in either case.
 func (m *Manager) confirm(a *attempt, req StartRequest, r forkReply) forkReply {
 	a.control.Forked()
 	switch {
@@ -151,7 +149,7 @@ func (m *Manager) confirm(a *attempt, req StartRequest, r forkReply) forkReply {
 	return r
 }
 
-// firstMessage reads the first message of an init, until the expiry.
+// firstMessage reads the first message from the init. It gives up at expiry, or when the attempt is killed.
 func (a *attempt) firstMessage(expiry int64) (pidns.Message, error) {
 	a.mu.Lock()
 	var err error
@@ -168,15 +166,15 @@ func (a *attempt) firstMessage(expiry int64) (pidns.Message, error) {
 	return a.control.Read()
 }
 
-// listen takes the init's messages until one says that the program has ended, or
-// that there will be none. It returns false at the deadline.
+// listen reads the init's messages until the program has ended or can no longer start. It returns false if the read
+// deadline passes first.
 func (a *attempt) listen() (ended bool) {
 	for {
 		msg, err := a.control.Read()
 		switch {
 		case errors.Is(err, os.ErrDeadlineExceeded):
 			return false
-		case err != nil: // io.EOF: the init is gone, and all with it
+		case err != nil: // io.EOF means that the init has exited
 			return true
 		case msg.Kind == pidns.Ended:
 			status := unix.WaitStatus(msg.Status)
@@ -185,17 +183,17 @@ func (a *attempt) listen() (ended bool) {
 		case msg.Kind == pidns.Failed && a.container:
 			a.failure = msg.Text
 			return true
-		case msg.Kind != pidns.Started: // said late, to a kill
+		case msg.Kind != pidns.Started: // Started arrives here if a kill interrupted confirm
 			return true
 		}
 	}
 }
 
-// awaitInit ends what the program has left behind, and returns when the init is
-// over, which the kernel lets happen only after everything else in its namespace.
+// awaitInit terminates the program's leftover processes and waits for the init to exit. The kernel completes that exit
+// only after all other processes in the namespace are gone.
 func (a *attempt) awaitInit() (err error) {
 	if a.container {
-		a.hurry() // nothing of it is left, unless the monitor has died
+		a.hurry() // the container is already gone, unless its monitor has died
 	}
 	a.noteLeft()
 	for {
@@ -208,7 +206,7 @@ func (a *attempt) awaitInit() (err error) {
 			err = a.signal(sig)
 		}
 		if soon := now.Add(maxLeftoverPause); soon.Before(next) {
-			next = soon // hurry may have cut the grace short
+			next = soon // wake early, because hurry may shorten the grace period
 		}
 		if a.exitedBy(next) {
 			return err
@@ -216,7 +214,7 @@ func (a *attempt) awaitInit() (err error) {
 	}
 }
 
-// closeControlLocked lets go of the init of an isolated attempt.
+// closeControlLocked closes the connection to the init of an isolated attempt.
 func (a *attempt) closeControlLocked() {
 	if a.control != nil {
 		a.control.Close()

@@ -25,18 +25,17 @@ const (
 	lockPause   = 5 * time.Millisecond
 )
 
-// compactAt is the size from which the journal is rewritten once it is four
-// times what was left of it at the last rewrite.
+// compactAt is the minimum size at which the journal is compacted. It must also have grown to four times journal.floor.
 const compactAt = 1 << 20
 
-// record is one line of the journal: JSON, so that a person can read it.
+// record is one line of the journal. It is encoded as JSON, so that operators can read it.
 type record struct {
 	Op     string  `json:"op"`
 	ID     string  `json:"id,omitempty"`
 	Mark   string  `json:"mark,omitempty"` // value of Marker
 	Boot   string  `json:"boot,omitempty"`
 	At     int64   `json:"at,omitempty"`   // wall clock, Unix ns
-	Mono   int64   `json:"mono,omitempty"` // ns
+	Mono   int64   `json:"mono,omitempty"` // the value of Mono(), in nanoseconds
 	Dir    string  `json:"dir,omitempty"`
 	Note   []byte  `json:"note,omitempty"`
 	Result *Result `json:"result,omitempty"`
@@ -46,36 +45,35 @@ type record struct {
 
 // The kinds of records.
 const (
-	opStart     = "start"   // may have started from here on
-	opLogin     = "login"   // has opened the login session in Group
-	opEnd       = "end"     // holds the result
-	opTombstone = "decline" // will never be started
-	opForget    = "forget"  // as if it had never been
+	opStart     = "start"   // the attempt may have started
+	opLogin     = "login"   // the attempt has opened the login session in Group
+	opEnd       = "end"     // the attempt has ended with Result
+	opTombstone = "decline" // the attempt will never be started
+	opForget    = "forget"  // all earlier records of the attempt are obsolete
 )
 
-// span is where a record lies in the file.
+// span is the position of a record in the journal file.
 type span struct {
 	off int64
 	len int
 }
 
-// journal is an append-only file with what must outlive this process: one
-// write for a record, no fsync. The lock on it keeps a second Manager off.
+// journal is an append-only file of the records that must outlive this process. Records are appended with a single
+// write and no fsync. A lock on the file excludes a second Manager.
 type journal struct {
 	path string
 
 	mu     sync.Mutex
 	f      *os.File
 	size   int64
-	floor  int64             // size that a rewrite left or would leave
-	live   map[string][]span // records of attempts that are not forgotten
-	broken error             // a torn record could not be cut off
+	floor  int64             // the size of the live records at the last load or compaction
+	live   map[string][]span // the records of each attempt that has not been forgotten
+	broken error             // set if a partial record could not be removed; appends then fail
 }
 
-// openJournal reads what is there, in order, and goes on behind it. Lines that
-// cannot be read (the end of a record cut off by a crash) count as skipped.
-// A lock that is taken is asked for again until ctx ends, for a second at most:
-// a program that the dead predecessor was just starting holds it until its exec.
+// openJournal opens the journal for appending and returns its records in order. skipped counts the unreadable lines,
+// such as a record that a crash cut off. If the journal is locked, openJournal retries for up to a second or until ctx
+// ends, because a child that the previous Manager had just forked holds the lock until its exec.
 func openJournal(ctx context.Context, dir string) (j *journal, records []record, skipped int, err error) {
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return nil, nil, 0, fmt.Errorf("open journal: %w", err)
@@ -114,8 +112,8 @@ func openLocked(path string) (*os.File, error) {
 	return f, nil
 }
 
-// isAt reports whether the path still leads to the file: a rewrite may have
-// replaced it between our open and our lock.
+// isAt reports whether path still refers to f. A compaction may have replaced the file after it was opened and before
+// it was locked.
 func isAt(f *os.File, path string) bool {
 	opened, err := f.Stat()
 	if err != nil {
@@ -130,7 +128,7 @@ func (j *journal) load() (records []record, skipped int, err error) {
 	for {
 		line, err := r.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
-			if len(line) > 0 { // torn: make the next record start on a line of its own
+			if len(line) > 0 { // remove a partial record, so that the next one starts on its own line
 				skipped++
 				if err := j.f.Truncate(j.size); err != nil {
 					return nil, 0, err
@@ -171,7 +169,7 @@ func (j *journal) index(rec record, at span) {
 	j.live[rec.ID] = append(j.live[rec.ID], at)
 }
 
-// append writes records with one write, all or none of them.
+// append writes records with a single write. If that fails, it removes any part that was written.
 func (j *journal) append(recs ...record) error {
 	var buf bytes.Buffer
 	ends := make([]int, len(recs))
@@ -205,8 +203,8 @@ func (j *journal) append(recs ...record) error {
 	return nil
 }
 
-// compact rewrites the file with the records of what is not forgotten. When it
-// fails the old file goes on; the next attempt is made at twice the size.
+// compact rewrites the file without the records of forgotten attempts. If that fails, the old file stays in use, and
+// compaction is tried again when its size has doubled.
 func (j *journal) compact() {
 	f, live, size, err := j.rewrite()
 	if err != nil {
@@ -255,8 +253,7 @@ func (j *journal) close() error {
 	return j.f.Close()
 }
 
-// BootID names the uptime of the machine: what was recorded under another one is
-// dead, and mono counts from there.
+// BootID returns the kernel's ID for the current boot. Processes and Mono times from another boot are no longer valid.
 func BootID() (string, error) {
 	b, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	if err != nil {

@@ -12,30 +12,28 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// launch is an admitted start on its way to its process. The program is checked, which may hang,
-// by the goroutine of a preflight; a thread that forks does the
-// rest. Each step is done by one of them at a time.
+// launch is an admitted start request whose process has not been forked yet. A preflight goroutine checks the program,
+// which may hang, and a forking thread then does the rest. Only one of them works on the launch at a time.
 type launch struct {
 	m   *Manager
-	ctx context.Context // of the start
+	ctx context.Context // the context of the start request
 	a   *attempt
 	req StartRequest
-	job forkJob // once the program has been checked
-	// program is what is to run, also if an init is forked instead.
+	job forkJob // set after the preflight
+	// program is the path of the attempt's program, even if an init is forked to run it.
 	program string
 	// cred is the program's user; nil means this process's own.
 	cred *syscall.Credential
-	// decided is set by what goes on with the start: its preflight, or the refusal that came before.
+	// decided is set by whichever comes first: the end of the preflight, or a refusal because the preflight took too long.
 	decided atomic.Bool
-	// answer is called once, with a refusal, or with nil once a result is sure to
-	// follow.
+	// answer is called exactly once: with the error if the start is refused, or with nil once a result is certain to follow.
 	answer func(error)
 }
 
-// startFailure is an error that is the attempt's result, and no refusal.
+// startFailure wraps an error that becomes the attempt's result, instead of a refusal of the start.
 type startFailure struct{ error }
 
-// queue takes the outcome of the preflight. It answers, or has a thread do so.
+// queue handles the result of the preflight. It either fails the start or queues it for a forking thread.
 func (l *launch) queue(f found, err error) {
 	req := &l.req
 	if err == nil && req.Isolation != "" && l.m.isolation != nil {
@@ -54,7 +52,7 @@ func (l *launch) queue(f found, err error) {
 	l.forkers().put(turn{ctx: l.ctx, expiry: req.Expiry, run: l.fork, refuse: l.answer})
 }
 
-// stop answers for a start that made no process.
+// stop ends a start that created no process, with a result if err is a startFailure, and otherwise with a refusal.
 func (l *launch) stop(err error) {
 	var failure startFailure
 	if errors.As(err, &failure) {
@@ -64,15 +62,15 @@ func (l *launch) stop(err error) {
 	l.answer(err)
 }
 
-// fail ends the attempt with a result instead of a process.
+// fail ends the attempt with a start_failed result.
 func (l *launch) fail(kind, text string) {
 	l.m.endSoon(l.a, l.a.failedStart(kind, text))
 	l.answer(nil)
 }
 
-// equip makes what a process needs that is about to be forked, and records the start. It is done
-// last, so that starts which wait hold nothing: each fork copies every open descriptor and each exec closes it, and
-// a few control groups that are used again and again serve a thousand starts.
+// equip creates the attempt's cgroup and pipes, and writes the start record. It runs just before the fork, so that
+// queued starts hold no resources: every open descriptor makes all forks and execs slower, and a few reused cgroups
+// can then serve a thousand starts.
 func (l *launch) equip() (err error) {
 	m, a, req, job := l.m, l.a, &l.req, &l.job
 	if a.group, err = m.group(req); err != nil {
@@ -103,7 +101,7 @@ func (l *launch) equip() (err error) {
 	return nil
 }
 
-// fork makes the process, or an init that does, on the thread that calls.
+// fork forks the attempt's program, or its init, on the calling thread.
 func (l *launch) fork() {
 	if err := l.equip(); err != nil {
 		l.stop(err)
@@ -115,10 +113,10 @@ func (l *launch) fork() {
 		l.settle(r)
 		return
 	}
-	go func() { l.settle(l.m.confirm(l.a, l.req, r)) }() // no thread waits for what the init says
+	go func() { l.settle(l.m.confirm(l.a, l.req, r)) }() // do not block the forking thread on the init
 }
 
-// settle answers with the outcome of a fork.
+// settle completes the start according to the result of the fork.
 func (l *launch) settle(r forkReply) {
 	if r.stray != nil {
 		l.m.log.Warn("a thread of rota remains in an attempt's cgroup, and may count toward its resource limits; the attempt starts anyway", "attempt", l.a.id, "error", r.stray)
@@ -131,7 +129,7 @@ func (l *launch) settle(r forkReply) {
 	case r.err != nil:
 		l.a.abandon()
 		l.m.groups.Discard(l.a.group)
-		go func() { l.fail(classifyFork(r.err), l.explain(r.err)) }() // it reads files, which may hang
+		go func() { l.fail(classifyFork(r.err), l.explain(r.err)) }() // explain reads files, which may hang
 	default:
 		l.m.run(l.a, l.req, r)
 		l.answer(nil)
@@ -146,13 +144,13 @@ func (l *launch) explain(cause error) (text string) {
 	return text
 }
 
-// isExhausted distinguishes what the kernel could not give from faults of the program.
+// isExhausted reports whether err means that the kernel is out of resources, which is not the program's fault.
 func isExhausted(err error) bool {
 	return errors.Is(err, unix.EAGAIN) || errors.Is(err, unix.ENOMEM) ||
 		errors.Is(err, unix.EMFILE) || errors.Is(err, unix.ENFILE)
 }
 
-// run takes over what the fork has made.
+// run begins to monitor a newly forked process: its output, its timeouts and its exit.
 func (m *Manager) run(a *attempt, req StartRequest, r forkReply) {
 	a.out.activity.restart(time.Now())
 	for _, p := range a.pipes {
@@ -162,7 +160,7 @@ func (m *Manager) run(a *attempt, req StartRequest, r forkReply) {
 	a.watchIdle(&req)
 	m.ends.await(a, req.Timeout)
 	if expired(req, r.at) {
-		a.hurry() // first, so that it gets no SIGTERM to catch
+		a.hurry() // call this before kill, so that the process gets SIGKILL without a SIGTERM
 		a.kill(ReasonExpired)
 	}
 }

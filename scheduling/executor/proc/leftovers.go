@@ -7,12 +7,12 @@ import (
 	"strings"
 )
 
-// maxNamed is of how many processes that were left behind the names are given.
+// maxNamed is the maximum number of process names in a message about leftover or unkillable processes.
 const maxNamed = 5
 
-// noteLeft notes what the main process has left behind, before that is ended: who starts
-// a daemon in a job believes that it runs. What was to end anyway is no news. Only the
-// owner calls it.
+// noteLeft records which processes outlived the main process, before they are killed. The note tells a user who
+// started a daemon in a job why it is not running. An attempt that was being killed anyway gets no note. Only the
+// attempt's owner goroutine may call noteLeft.
 func (a *attempt) noteLeft() {
 	a.mu.Lock()
 	asked := a.reason != ""
@@ -44,8 +44,7 @@ func (a *attempt) noteLeft() {
 	}
 }
 
-// remaining lists the processes of the attempt. Of an isolated one without a control group
-// only its init knows them.
+// remaining returns the PIDs of the attempt's processes. It cannot find those of an isolated attempt without a cgroup.
 func (a *attempt) remaining() []int {
 	members := a.loginProcesses()
 	if a.group == nil && a.control == nil {

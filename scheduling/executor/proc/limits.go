@@ -12,17 +12,16 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
-// Capabilities says what this host can limit and track. It does not change
-// during the life of a Manager.
+// Capabilities reports which limits and process tracking this host supports. The result never changes for a Manager.
 func (m *Manager) Capabilities() cgroup.Capabilities { return m.groups.Capabilities() }
 
-// limits of a request, as the package that enforces them takes them.
+// limits returns the request's resource limits in the form that package cgroup uses.
 func (r *StartRequest) limits() cgroup.Limits {
 	return cgroup.Limits{CPU: r.CPU, Memory: r.Memory, Pids: r.Pids}
 }
 
-// group makes the attempt's control group. An error is the text of a start
-// failure: limits cannot be kept. Without limits an attempt runs all the same.
+// group creates the attempt's cgroup. If that fails, an attempt without limits runs without a cgroup. For any other
+// attempt, the error becomes a start failure.
 func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
 	if req.Container != nil {
 		return m.containerGroup(req)

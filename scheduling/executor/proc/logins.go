@@ -12,8 +12,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
-// loginPaths says where systemd-logind keeps login sessions. Through pam_systemd, a program such as su moves to the
-// cgroup of a new login session. Its command then has neither the cgroup, the session nor the marker of its attempt.
+// loginPaths holds the locations of systemd-logind's login sessions. Through pam_systemd, a program such as su moves
+// to the cgroup of a new login session. Its command then lacks the cgroup, the session and the marker of its attempt.
 type loginPaths struct {
 	// state is the directory into which logind renames a file before it lets a login proceed.
 	state string
@@ -47,7 +47,7 @@ func (m *Manager) followLogins(paths *loginPaths) error {
 	}
 	seen := make(map[cgroup.Ref]bool)
 	for _, group := range paths.list() {
-		seen[group] = true // older than every attempt, and possibly the session of this process
+		seen[group] = true // it predates every attempt, and may contain this process
 	}
 	m.ticker.Go(func() {
 		<-m.quit

@@ -13,20 +13,19 @@ import (
 const (
 	followEvery = 100 * time.Millisecond
 	followBytes = 32 << 10
-	// maxLogRaces is how often a read starts over because the segment it chose
-	// was rotated away under it.
+	// maxLogRaces is the maximum number of tries of a read whose segment is deleted by rotation before it can be opened.
 	maxLogRaces = 16
 )
 
-// Chunk is a piece of a stream. Offset counts from the first byte that the
-// program ever printed there, so that a jump shows what was dropped.
+// Chunk is a part of an output stream. Offset counts from the first byte that the program wrote to the stream, so a
+// gap between chunks shows that output was dropped.
 type Chunk struct {
 	Offset int64  `json:"offset"`
 	Data   []byte `json:"data"`
 }
 
-// Logs reads the stored output of one attempt, from any process of the host,
-// while it is written or after. Safe for concurrent use.
+// Logs reads the stored output of one attempt. Any process on the host may use it, during or after the attempt. It is
+// safe for concurrent use.
 type Logs struct {
 	Dir string `json:"dir"`
 
@@ -46,8 +45,7 @@ func (l Logs) segments(s Stream) ([]OutputFile, error) {
 	return files, err
 }
 
-// Size returns the offsets of the first byte that is still stored and of the
-// end. Both are 0 where nothing was printed.
+// Size returns the offsets of the first stored byte and of the end of a stream. Both are 0 if nothing is stored.
 func (l Logs) Size(s Stream) (first, end int64, err error) {
 	segs, err := l.segments(s)
 	if err != nil || len(segs) == 0 {
@@ -56,9 +54,8 @@ func (l Logs) Size(s Stream) (first, end int64, err error) {
 	return segs[0].Start, segs[len(segs)-1].end(), nil
 }
 
-// Read returns at most limit bytes from offset on, or from the first stored
-// byte behind it where those are gone. io.EOF means that there is nothing at or
-// behind offset, perhaps not yet. One call reads from one segment.
+// Read returns at most limit bytes from one segment, starting at offset or, if that byte was dropped, at the next
+// stored byte. It returns io.EOF if nothing is stored at or after offset yet.
 func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
 	if offset < 0 || limit <= 0 {
 		return Chunk{}, fmt.Errorf("%w: read of %d bytes at %d", ErrInvalid, limit, offset)
@@ -76,7 +73,7 @@ func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
 	return Chunk{Offset: at, Data: buf[:n]}, nil
 }
 
-// Range is Read across segments, up to a gap. At the end of the stream the chunk is empty.
+// Range is like Read, but continues across segments until it reaches a gap. At the end of the stream, the chunk is empty.
 func (l Logs) Range(s Stream, offset int64, limit int) (Chunk, error) {
 	out := Chunk{Offset: offset}
 	for len(out.Data) < limit {
@@ -97,8 +94,7 @@ func (l Logs) Range(s Stream, offset int64, limit int) (Chunk, error) {
 	return out, nil
 }
 
-// Tail returns the last n bytes of a stream, fewer where fewer are stored, and
-// an empty chunk where nothing is.
+// Tail returns the last n stored bytes of a stream, or all stored bytes if there are fewer.
 func (l Logs) Tail(s Stream, n int) (Chunk, error) {
 	first, end, err := l.Size(s)
 	if err != nil {
@@ -113,7 +109,7 @@ func (l Logs) Tail(s Stream, n int) (Chunk, error) {
 		if err != nil {
 			return Chunk{}, err
 		}
-		if c.Offset != out.Offset+int64(len(out.Data)) { // rotated meanwhile
+		if c.Offset != out.Offset+int64(len(out.Data)) { // the expected bytes were deleted by rotation during the read
 			out = Chunk{Offset: c.Offset}
 		}
 		out.Data = append(out.Data, c.Data...)
@@ -121,14 +117,13 @@ func (l Logs) Tail(s Stream, n int) (Chunk, error) {
 	return out, nil
 }
 
-// Follow hands a stream from offset on to emit as it grows, looking every
-// 100 ms. It returns nil once ended has said true and everything printed before
-// that was emitted, the error of emit, or the error of the context.
+// Follow passes a stream to emit from offset on, and polls for new output every 100 ms. It returns nil once ended has
+// returned true and all output has been emitted. It returns an error if a read or emit fails, or ctx ends.
 func (l Logs) Follow(ctx context.Context, s Stream, offset int64, ended func() bool, emit func(Chunk) error) error {
 	tick := time.NewTicker(followEvery)
 	defer tick.Stop()
 	for {
-		last := ended() // asked first: nothing is printed after it
+		last := ended() // check before reading, so that the last read includes all output
 		next, err := l.emitAll(ctx, s, offset, emit)
 		if err != nil || last {
 			return err

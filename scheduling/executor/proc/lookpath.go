@@ -20,14 +20,13 @@ func searchPath(env []string) string {
 	return path
 }
 
-// LookOwnPath finds a program in the PATH of this process, or in the default one.
+// LookOwnPath finds a program in this process's PATH, or in defaultPath if PATH is not set.
 func LookOwnPath(program string) (string, error) {
 	return lookPath(program, "/", searchPath(os.Environ()))
 }
 
-// lookPath finds a program as a shell in that folder and with that PATH would.
-// A name with a slash is left to the exec, which runs
-// after the change of directory.
+// lookPath finds a program as a shell with the given working directory and PATH would. It returns a name that contains
+// a slash unchanged, because the exec resolves it after changing the directory.
 func lookPath(program, dir, path string) (string, error) {
 	if strings.Contains(program, "/") {
 		return program, nil

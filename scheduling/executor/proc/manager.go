@@ -21,10 +21,10 @@ import (
 )
 
 const (
-	// tickEvery is how often dead orphans are collected and, after a suspend,
-	// the latest moment at which a lapse is noticed.
+	// tickEvery is the interval at which dead orphans are reaped. It is also the longest delay in noticing a lapse of
+	// contact after a suspend.
 	tickEvery = time.Second
-	// lastResort is what Close adds to its caller's time after the SIGKILL.
+	// lastResort is how long End and Close wait after the final SIGKILL, in addition to their context's deadline.
 	lastResort = 2 * time.Second
 )
 
@@ -35,20 +35,19 @@ type Options struct {
 	// StopAfter is how long attempts outlive the last contact; 0 means
 	// DefaultStopAfter.
 	StopAfter time.Duration
-	// OnEnd is called with every result once, from a goroutine that other ends wait for.
-	// It may call every method but End and Close. Results that New found in the
-	// journal are only listed. Nil: results are only listed.
+	// OnEnd, if not nil, is called once with each result. It delays the results of other attempts while it runs, and may
+	// call any method except End and Close. It is not called for the results that New recovers; use List for those.
 	OnEnd func(Result)
-	// OutputRoot is the folder below which output lies: on its file system output leaves
-	// the reserve free (see Disk). Empty: output may fill the disk.
+	// OutputRoot is the directory that contains all output. Output leaves the reserve of that file system free (see
+	// Disk). If OutputRoot is empty, output may fill the disk.
 	OutputRoot string
-	// HasInit: this executable calls pidns.Main where pidns.Wanted says so, and podman.Main likewise. Without
-	// it no attempt can be isolated, or be a container.
+	// HasInit means that this executable calls pidns.Main when pidns.Wanted returns true, and likewise podman.Main.
+	// Isolation and containers require it.
 	HasInit bool
-	// Logger gets what does not belong to one caller. Nil: it is dropped.
+	// Logger receives the problems that cannot be returned to a caller. If it is nil, they are discarded.
 	Logger *slog.Logger
 
-	logins      *loginPaths   // replaces those of the host in tests
+	logins      *loginPaths   // overrides the host's paths in tests
 	killTimeout time.Duration // replaces cgroup.KillTimeout for attempts in tests
 }
 
@@ -59,49 +58,47 @@ type Manager struct {
 	onEnd     func(Result)
 	log       *slog.Logger
 	boot      string
-	instance  string // random, so that marks are unique on the host
+	instance  string // a random prefix that makes Marker values unique on the host
 
-	killTimeout time.Duration // after which a process counts as unkillable
+	killTimeout time.Duration // how long a process may survive SIGKILL before it counts as unkillable
 
 	journal  *journal
 	forkers  *forkers
-	confined *forkers // whose threads have given up new privileges, for good
+	confined *forkers // the threads that have no_new_privs set, which is permanent
 	orphans  *orphans
-	watch    *watch // of pipes
+	watch    *watch // waits for output on the attempts' pipes
 	ends     *ends
 	groups   *cgroup.Tree
 	oom      *oomKills
 	null     *os.File
 
 	preflights   preflights
-	touch        func(path, dir string) // reads a program; a test may replace it
+	touch        func(path, dir string) // reads a program during the preflight; tests may replace it
 	hasInit      bool                   // see Options
-	isolation    error                  // why attempts cannot be isolated; nil: they can
-	oomProtected bool                   // this process, when memory runs out
+	isolation    error                  // why attempts cannot be isolated, or nil if they can
+	oomProtected bool                   // this process has a negative OOM score adjustment
 	nss          *nss
 
 	turn    overLimitTurn
-	room    *room          // for output
-	running sync.WaitGroup // attempts between admit and their end
-	rearm   chan struct{}  // contact has become something to watch
+	room    *room          // limits the disk space that output uses
+	running sync.WaitGroup // counts the attempts that are admitted and have not ended
+	rearm   chan struct{}  // wakes tick when the contact time changes
 	quit    chan struct{}
 	ticker  sync.WaitGroup
 
 	mu       sync.Mutex
 	attempts map[string]*attempt
-	contact  int64 // newest, Mono ns; 0: none yet
-	lapse    int64 // none is earlier, Mono ns; 0: not known
-	ending   bool  // no new work
+	contact  int64 // the latest contact in Mono nanoseconds, or 0 if there was none
+	lapse    int64 // no attempt lapses before this Mono time; 0 if unknown
+	ending   bool  // End was called, so new attempts are refused
 	closed   bool
 }
 
 var _ Processes = (*Manager)(nil)
 
-// New opens the journal in o.Dir, kills what a predecessor left behind (for at
-// most as long as ctx allows), and is then ready for work. What the predecessor
-// had started and not seen the end of is listed as Killed with
-// ReasonRestarted, or as Running while it has unkillable processes.
-// Errors: ErrLocked, ErrUnsupported, I/O.
+// New opens the journal in o.Dir and kills the processes that the previous Manager left behind, for as long as ctx
+// allows. That Manager's unfinished attempts are listed as killed with ReasonRestarted, or as Running while they have
+// unkillable processes. New fails with ErrLocked, ErrUnsupported or an I/O error.
 func New(ctx context.Context, o Options) (*Manager, error) {
 	if o.StopAfter < 0 {
 		return nil, fmt.Errorf("%w: negative StopAfter %s", ErrInvalid, o.StopAfter)
@@ -138,7 +135,7 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 	return m, nil
 }
 
-// open acquires what New needs of the system; release undoes any part of it.
+// open acquires the Manager's system resources. release frees them, even if open has failed partway.
 func (m *Manager) open(ctx context.Context, dir string) (err error) {
 	if err := supported(); err != nil {
 		return err
@@ -202,7 +199,7 @@ func (m *Manager) release() {
 	}
 }
 
-// supported checks once what everything else takes for granted.
+// supported checks that the kernel provides CLOCK_BOOTTIME and pidfds, which the rest of the package assumes.
 func supported() error {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts); err != nil {
@@ -326,10 +323,9 @@ func (m *Manager) Forget(_ context.Context, ids ...string) error {
 	return err
 }
 
-// End refuses new work from now on, ends every attempt (SIGTERM, grace, SIGKILL)
-// and waits; OnEnd has had every result by then. When ctx ends first,
-// everything left gets SIGKILL and two more seconds; what is there even then is
-// named in the error. Lists and Forget work as before. It may be called again.
+// End refuses new attempts, terminates all live attempts (SIGTERM, the grace period, SIGKILL), and waits until OnEnd
+// has received their results. If ctx ends first, it sends SIGKILL and waits two more seconds; the error names any
+// attempts that remain. List and Forget keep working. End may be called more than once.
 func (m *Manager) End(ctx context.Context) error {
 	m.mu.Lock()
 	m.ending = true
@@ -340,8 +336,7 @@ func (m *Manager) End(ctx context.Context) error {
 	return m.await(ctx)
 }
 
-// Close is End, and lets go of the directory. Results stay in the journal for
-// the next Manager.
+// Close calls End and then releases the directory. Results stay in the journal for the next Manager.
 func (m *Manager) Close(ctx context.Context) error {
 	m.mu.Lock()
 	if m.closed {
@@ -355,8 +350,7 @@ func (m *Manager) Close(ctx context.Context) error {
 	m.ticker.Wait()
 	m.orphans.killAll(lastResort)
 	if err != nil {
-		// Attempts that cannot be killed still use the rest: it goes with the
-		// process.
+		// Unkillable attempts still use the Manager's resources, so leave them open until the process exits.
 		return err
 	}
 	m.forkers.stop()
@@ -398,12 +392,11 @@ func (m *Manager) await(ctx context.Context) error {
 	return fmt.Errorf("still alive after SIGKILL: %s", strings.Join(names, ", "))
 }
 
-// Hold keeps every Manager off the directory until release is called. It returns ErrLocked
-// while one is there.
+// Hold locks dir against any Manager until release is called. It returns ErrLocked if a Manager is using dir.
 func Hold(dir string) (release func() error, err error) {
 	path := filepath.Join(dir, journalName)
 	if _, err := os.Stat(path); errors.Is(err, os.ErrNotExist) {
-		return func() error { return nil }, nil // nothing ever ran here
+		return func() error { return nil }, nil // no Manager has ever used this directory
 	}
 	f, err := openLocked(path)
 	if err != nil {

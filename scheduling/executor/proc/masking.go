@@ -16,7 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// markMasked spares readers from masking the output again. They do so if the file cannot be created.
+// markMasked creates a file that tells readers that the output is already masked. If that fails, they mask it again.
 func (o *output) markMasked() {
 	if o.masking != nil {
 		_ = os.WriteFile(filepath.Join(o.dir, outputfs.MaskedFile), nil, 0o640)
@@ -31,7 +31,7 @@ type Exact struct {
 	Secrets []string `json:"secrets"`
 }
 
-// exactFile is the content of the file that holds an [Exact]: either that itself, or its encrypted JSON.
+// exactFile is the content of the file that stores an [Exact], either as plain fields or as encrypted JSON in Sealed.
 type exactFile struct {
 	*Exact
 	Sealed []byte `json:"sealed,omitempty"`
@@ -82,7 +82,7 @@ type masking struct {
 	exact Chunk
 	keep  int
 	key   []byte
-	// hidesAll is set if no output may be stored, and noticed once the notice has been stored instead.
+	// hidesAll is set if no output may be stored. noticed is set once hiddenNotice has been stored in its place.
 	hidesAll, noticed bool
 }
 
@@ -105,7 +105,7 @@ func newMasking(req *StartRequest) *masking {
 // write calls emit with the masked bytes of p that can be stored now.
 func (m *masking) write(s Stream, p []byte, emit func([]byte)) {
 	if s == Stdout && m.keep > 0 {
-		if len(m.exact.Data) >= 4*m.keep { // trimming rarely keeps the copying cheap
+		if len(m.exact.Data) >= 4*m.keep { // trim only occasionally, to limit the cost of copying
 			m.trimExact()
 		}
 		m.exact.Data = append(m.exact.Data, p...)
@@ -157,8 +157,8 @@ func (m *masking) storeExact(dir string) error {
 	return os.WriteFile(filepath.Join(dir, outputfs.ExactFile), encoded, 0o600)
 }
 
-// Exact returns the unmasked end of the standard output. It returns nil if the stored stream is itself exact. key is the
-// ExactKey of the request.
+// Exact returns the unmasked end of the standard output, or nil if masking did not change the stored stream. key is
+// the ExactKey of the request.
 func (l Logs) Exact(key []byte) (*Exact, error) {
 	encoded, err := os.ReadFile(filepath.Join(l.Dir, outputfs.ExactFile))
 	if errors.Is(err, fs.ErrNotExist) {

@@ -13,19 +13,18 @@ import (
 )
 
 const (
-	nssTimeout = 2 * time.Second // less than a start usually has until it expires
-	nssKill    = time.Second     // for the end of a getent that was killed, which may hang as well
-	// nssFresh is how long an answer serves later starts.
+	nssTimeout = 2 * time.Second // shorter than the usual time until a start expires
+	nssKill    = time.Second     // the extra wait for a killed getent to exit, which may also hang
+	// nssFresh is how long the result of a lookup is cached.
 	nssFresh = 5 * time.Second
-	// Of the starts that maxPreflights allows, this many may wait for a directory that hangs.
+	// maxNSSWaiting is how many of the maxPreflights checks may wait for a slow directory service.
 	maxNSSWaiting = 64
-	maxNSSBytes   = 1 << 20 // of one answer: a user may be in 65,536 groups
+	maxNSSBytes   = 1 << 20 // limits one response; a user may be in 65,536 groups
 	maxNSSAnswers = 1024
 )
 
-// nss asks the host for users that /etc/passwd does not have, those of LDAP or SSSD say. The
-// name service switch is a C library that loads others, and this program is static: getent(1)
-// and id(1) do it. Its methods may be called concurrently.
+// nss looks up users that are not in /etc/passwd, such as LDAP or SSSD users. It runs getent(1) and id(1), because this
+// program is statically linked and cannot load the C library's name service modules. It is safe for concurrent use.
 type nss struct {
 	timeout time.Duration
 
@@ -34,10 +33,9 @@ type nss struct {
 	waiting int
 }
 
-// nssAnswer is that to all who ask about one user at a time. A nil id means that there is no
-// such user.
+// nssAnswer is the result of one lookup, which concurrent callers share. If id and err are nil, the user does not exist.
 type nssAnswer struct {
-	done chan struct{} // closed once the rest is there
+	done chan struct{} // closed once the other fields are set
 	id   *account
 	err  error
 	at   time.Time
@@ -54,8 +52,8 @@ func (a *nssAnswer) isStale() bool {
 
 func newNSS() *nss { return &nss{timeout: nssTimeout, answers: make(map[string]*nssAnswer)} }
 
-// user returns the user with that name or uid, nil if there is none. Errors: ErrExhausted;
-// any other means that the host did not say.
+// user returns the user with the given name or uid, or nil if there is none. It returns ErrExhausted if too many
+// callers are waiting. Any other error means that the lookup failed.
 func (n *nss) user(who string) (*account, error) {
 	a, err := n.ask(who)
 	if err != nil {
@@ -76,7 +74,7 @@ func (n *nss) user(who string) (*account, error) {
 	}
 }
 
-// ask returns an answer that is there or on its way, and counts the caller as waiting.
+// ask returns a cached or pending result, starting a lookup if necessary, and counts the caller as waiting.
 func (n *nss) ask(who string) (*nssAnswer, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -90,7 +88,7 @@ func (n *nss) ask(who string) (*nssAnswer, error) {
 		}
 		a = &nssAnswer{done: make(chan struct{})}
 		n.answers[who] = a
-		go func() { // it ends with its commands, which the timeout kills
+		go func() { // the timeout kills the lookup's commands, which ends this goroutine
 			defer close(a.done)
 			a.id, a.err = n.lookup(who)
 			a.at = time.Now()
@@ -100,8 +98,7 @@ func (n *nss) ask(who string) (*nssAnswer, error) {
 	return a, nil
 }
 
-// lookup asks for a user and the user's groups. Where there is no getent, as in small
-// containers, only /etc/passwd can know the user.
+// lookup queries a user and the user's groups. If getent is not installed, as in small containers, it finds no user.
 func (n *nss) lookup(who string) (*account, error) {
 	if _, err := LookOwnPath("getent"); err != nil {
 		return nil, nil
@@ -155,15 +152,15 @@ func parsePasswd(line string) (*account, error) {
 	return id, errors.Join(errs[:]...)
 }
 
-// askTool runs a program of the host and returns what it prints. It stays in the session of
-// this process: see the rules in doc.go.
+// askTool runs a program and returns its standard output. The program stays in this process's session, as the package
+// documentation requires.
 func askTool(ctx context.Context, name string, args ...string) (string, error) {
 	path, err := LookOwnPath(name)
 	if err != nil {
 		return "", err
 	}
 	var out boundedBuffer
-	cmd := exec.CommandContext(ctx, path, args...) //nolint:gosec // what it is asked is data to it
+	cmd := exec.CommandContext(ctx, path, args...) //nolint:gosec // no shell is involved, so the arguments are only data
 	cmd.Dir, cmd.Stdout, cmd.WaitDelay = "/", &out, 100*time.Millisecond
 	err = cmd.Run()
 	if out.isFull {
@@ -178,16 +175,16 @@ func askTool(ctx context.Context, name string, args ...string) (string, error) {
 	return out.text.String(), nil
 }
 
-// boundedBuffer takes maxNSSBytes at most.
+// boundedBuffer is a buffer that accepts at most maxNSSBytes.
 type boundedBuffer struct {
-	text   bytes.Buffer // not embedded: its ReadFrom has no bound
+	text   bytes.Buffer // not embedded, because its ReadFrom would bypass the limit
 	isFull bool
 }
 
 func (b *boundedBuffer) Write(p []byte) (int, error) {
 	if b.text.Len()+len(p) > maxNSSBytes {
 		b.isFull = true
-		return 0, io.ErrShortWrite // which ends the program, too
+		return 0, io.ErrShortWrite // this closes the pipe, which also ends the program
 	}
 	return b.text.Write(p)
 }

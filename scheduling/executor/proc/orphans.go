@@ -13,38 +13,33 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// orphans are the processes that lost their parents below us. As a subreaper
-// this process adopts them, and they hang off its first thread, where none of
-// its own children do. So one read of that thread's list of children says
-// whether any attempt has left anything behind: a process left behind is below
-// some orphan. That is what makes ending a short attempt cheap.
+// orphans tracks the descendants of this process whose parents have died. As a subreaper, this process adopts them,
+// and the kernel lists them as children of the main thread, which never forks an attempt. Every leftover process is an
+// orphan or descends from one, so a single read of that list shows whether any attempt has left processes behind. This
+// makes it cheap to end a short attempt.
 type orphans struct {
 	self int
-	list *os.File // /proc/self/task/<first thread>/children
+	list *os.File // /proc/self/task/<main thread>/children
 
-	// mu keeps the list still: the kernel may skip an entry where another one
-	// is reaped in the middle of a read.
+	// mu prevents reaping while the list is read, because the kernel may then skip an entry.
 	mu     sync.Mutex
-	blank  map[procKey]time.Time // since when an orphan's environment is empty
-	marked map[procKey]string    // the marks that orphans have shown
+	blank  map[procKey]time.Time // when each orphan was first seen with an empty environment
+	marked map[procKey]string    // the last known value of Marker for each orphan
 	env    []byte
 
 	quick, full *sharedScan
 }
 
-// processIdentity is how the processes of one attempt are recognised. Only the goroutine
-// that owns the attempt's process uses it.
+// processIdentity identifies the processes of one attempt. Only the attempt's owner goroutine uses it.
 type processIdentity struct {
 	session int
 	mark    string // value of Marker
-	// known were found below one of its processes, and stay its own when that
-	// parent dies before them.
+	// known holds the processes already attributed to the attempt, so that they are recognized after their parents die.
 	known map[procKey]bool
 }
 
-// blankTimeout is how long a process with an empty environment may still be on
-// its way through an exec before it counts as no attempt's. That time is short,
-// but on a busy machine the process may be made to wait in the middle of it.
+// blankTimeout is how long a process with an empty environment is assumed to be in the middle of an exec, before it
+// counts as belonging to no attempt. An exec is quick, but a busy machine may preempt it.
 const blankTimeout = 100 * time.Millisecond
 
 func newOrphans() (*orphans, error) {
@@ -66,10 +61,8 @@ func newOrphans() (*orphans, error) {
 
 func (o *orphans) close() error { return o.list.Close() }
 
-// live reaps the orphans that have died and returns the others. The caller
-// holds mu. A death between the read of the list and the read of the process
-// may have given us new orphans that the list does not show, so a list that
-// holds a dead one is read again.
+// live reaps the dead orphans and returns the live ones. It rereads the list after reaping any, because a dead
+// orphan's children may have been adopted since the list was read. The caller must hold o.mu.
 func (o *orphans) live() []procStat {
 	for {
 		if out, deaths := o.readLive(); !deaths {
@@ -93,11 +86,11 @@ func (o *orphans) readLive() (out []procStat, deaths bool) {
 		p, ok := readStat(pid)
 		switch {
 		case !ok || p.ppid != o.self || p.session == own:
-			// A child that another part of this process started and waits for.
+			// Skip a process that is gone, or a child that other code in this process has started and will wait for.
 		case p.dead():
 			reaped, err := unix.Wait4(pid, nil, unix.WNOHANG, nil)
 			deaths = deaths || reaped == pid
-			if reaped == 0 && err == nil { // its other threads live on
+			if reaped == 0 && err == nil { // only its main thread has exited
 				out = append(out, p)
 			}
 		default:
@@ -107,11 +100,11 @@ func (o *orphans) readLive() (out []procStat, deaths bool) {
 	return out, deaths
 }
 
-// read returns the pids on the list of the first thread.
+// read returns the PIDs of the main thread's children.
 func (o *orphans) read() []int {
 	buf := make([]byte, 4096)
 	n, err := o.list.ReadAt(buf, 0)
-	for err == nil { // full: there is more
+	for err == nil { // the buffer was filled, so the list may be longer
 		buf = append(buf, make([]byte, len(buf))...)
 		n, err = o.list.ReadAt(buf, 0)
 	}
@@ -124,18 +117,18 @@ func (o *orphans) read() []int {
 	return pids
 }
 
-// none says that there are no orphans. It does not wait for a scan that is under way.
+// none reports whether there are certainly no orphans. It returns false instead of waiting for a scan in progress.
 func (o *orphans) none() bool {
 	if !o.mu.TryLock() {
 		return false
 	}
 	defer o.mu.Unlock()
 	var first [1]byte
-	n, _ := o.list.ReadAt(first[:], 0) // at the end of the list: io.EOF
+	n, _ := o.list.ReadAt(first[:], 0) // an empty list returns io.EOF
 	return n == 0
 }
 
-// reap collects the orphans that have died.
+// reap reaps the dead orphans and deletes their cached data.
 func (o *orphans) reap() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -148,9 +141,8 @@ func (o *orphans) reap() {
 	maps.DeleteFunc(o.marked, func(key procKey, _ string) bool { return gone(key) })
 }
 
-// left reports whether anything of the attempt is still there once its main
-// process has ended. It must be called before that process is reaped: until
-// then no other process can have its session. unsure means: scan again in a moment.
+// left reports whether any process of the attempt remains after its main process has exited. Call it before that
+// process is reaped, while its session ID cannot be reused. If unsure is true, the caller must scan again shortly.
 func (o *orphans) left(id *processIdentity) (yes, unsure bool) {
 	s := o.quick.get(o.scanOrphans)
 	return len(s.sessions[id.session]) > 0 || len(s.marks[id.mark]) > 0 || s.holdsAny(id.known), s.unsure
@@ -176,8 +168,7 @@ func (o *orphans) members(id *processIdentity, additional ...procStat) ([]procSt
 	return found, nil
 }
 
-// killAll ends and reaps every orphan, of whichever attempt, and gives up
-// after the limit.
+// killAll kills and reaps the orphans of all attempts. It gives up after limit.
 func (o *orphans) killAll(limit time.Duration) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -14,17 +14,15 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// Stream names one of the two outputs of a program.
+// Stream names a program's standard output or standard error.
 type Stream string
 
-// The streams.
 const (
 	Stdout Stream = "stdout"
 	Stderr Stream = "stderr"
 )
 
-// segmentsPerAttempt is into how many files the output limit is divided; the
-// last limit*(n-1)/n bytes at least are kept.
+// segmentsPerAttempt is the number of files into which the output limit is divided. Rotation deletes one file at a time.
 const segmentsPerAttempt = 8
 
 // segmentName returns the name of the file that holds the bytes of a stream from start on.
@@ -32,12 +30,11 @@ func segmentName(s Stream, start int64) string {
 	return outputfs.Segment{Stream: string(s), Start: start}.Name()
 }
 
-// output stores what an attempt prints, bounded at all times, and keeps the
-// tail of it in memory. One lock for both streams: they meet in the tail and in
-// the limit.
+// output stores an attempt's output within its limit, and keeps the tail in memory. One lock guards both streams,
+// because they share the tail and the limit.
 type output struct {
 	dir     string
-	segment int64 // bytes of a full segment
+	segment int64 // the size of a full segment in bytes
 	limit   int64
 	room    *room
 	masking *masking // nil if the attempt has no secrets
@@ -48,12 +45,11 @@ type output struct {
 	out, errs streamFiles
 	// pack holds the segments while the output is short. It is nil if they are files in dir.
 	pack      *outputfs.Writer
-	total     int64 // bytes after masking
+	total     int64 // the number of bytes printed, after masking
 	truncated bool
-	err       error // the files are given up; the tail goes on
-	left      int64 // bytes that were left out for want of room
-	// unstored says why output is missing; nil: none is. It is read without the lock, which
-	// a disk that hangs may hold.
+	err       error // once set, no more files are written, but the tail is still updated
+	left      int64 // the number of bytes dropped for lack of disk space
+	// unstored is the reason why output is missing, or nil. It is atomic because a write to a hung disk may hold mu.
 	unstored atomic.Pointer[string]
 }
 
@@ -62,8 +58,8 @@ type streamFiles struct {
 	name   Stream
 	starts []int64
 	f      *os.File // nil while the output is a pack
-	room   int64    // what fits into the last segment
-	end    int64    // bytes of the stream so far
+	room   int64    // the number of bytes that still fit into the last segment
+	end    int64    // the length of the stream so far
 	marker marker
 }
 
@@ -81,8 +77,7 @@ func newOutput(dir string, limit int64, room *room) *output {
 	return o
 }
 
-// write takes all of p, whatever happens to the files. It returns whether the
-// attempt has printed more than its limit.
+// write consumes all of p, even if it cannot be stored. It reports whether the attempt has printed more than its limit.
 func (o *output) write(s *streamFiles, p []byte) (over bool) {
 	o.activity.beginWrite()
 	o.mu.Lock()
@@ -109,9 +104,8 @@ func (o *output) keep(s *streamFiles, p []byte) {
 	}
 }
 
-// miss leaves out the next n bytes of a stream. Where there was no room for them there may
-// be some for what follows, which is then stored at its own offset; after any other error
-// the files are given up.
+// miss skips n bytes of a stream that could not be stored. If the cause was a lack of disk space, later output is
+// still stored at its correct offset. After any other error, no more files are written.
 func (o *output) miss(s *streamFiles, n int64, err error) {
 	o.truncated = true
 	why := reasonFirst(err)
@@ -143,7 +137,7 @@ func (o *output) endSegment(s *streamFiles) {
 	s.f, s.room = nil, 0
 }
 
-// store returns how many bytes it has stored.
+// store writes p to a stream's segments, starting new segments as needed, and returns the number of bytes stored.
 func (o *output) store(s *streamFiles, p []byte) (stored int, err error) {
 	for stored < len(p) {
 		if s.room == 0 {
@@ -183,14 +177,13 @@ func (o *output) append(s *streamFiles, p []byte) (int, error) {
 	return len(p), nil
 }
 
-// A new file takes an inode and a block, and so may each directory above it. The layout of older agents has four.
+// A new file needs an inode and a block, and so may each of its parent directories, of which older agents create four.
 const (
 	newInodes = 5
 	newBytes  = newInodes * 4096
 )
 
-// nextSegment makes room first and the file then, so that the limit holds in
-// between too.
+// nextSegment starts a new segment. It deletes the oldest segment first if necessary, so that the limit is never exceeded.
 func (o *output) nextSegment(s *streamFiles) error {
 	if f := s.f; f != nil {
 		s.f = nil
@@ -235,10 +228,10 @@ func createExclusive(path string) (*os.File, error) {
 	return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o640)
 }
 
-// dropOldest removes the oldest segment of the stream that has more of them,
-// which is never the one that is being written: there are eight.
+// dropOldest deletes the oldest segment of the stream that has more segments. That stream has at least four, so the
+// segment that is being written is never deleted.
 func (o *output) dropOldest() error {
-	if o.pack != nil { // a pack only grows
+	if o.pack != nil { // segments cannot be deleted from a pack
 		if err := o.unpack(); err != nil {
 			return err
 		}
@@ -250,7 +243,7 @@ func (o *output) dropOldest() error {
 	o.truncated = true
 	o.activity.noteDropped()
 	path := filepath.Join(o.dir, segmentName(s.name, s.starts[0]))
-	_ = os.Remove(path + outputfs.TimesSuffix) // most have none
+	_ = os.Remove(path + outputfs.TimesSuffix) // most segments have no file of marks
 	err := os.Remove(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -285,7 +278,7 @@ func (o *output) finishMasking() {
 	}
 }
 
-// finish closes the files and puts what is known of the output into a result.
+// finish closes the files, and sets the fields of r that describe the output.
 func (o *output) finish(r *Result) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -305,7 +298,7 @@ func (o *output) finish(r *Result) {
 	}
 }
 
-// reasonFirst writes an error of a file so that the reason is not behind a long path.
+// reasonFirst formats a file error with the cause first, so that a long path does not hide it.
 func reasonFirst(err error) string {
 	var of *os.PathError
 	if errors.As(err, &of) {

@@ -15,8 +15,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// OutputFile is a file of an output directory that may leave the node: a segment of a stream, or the times of a segment.
-// The file with the unmasked end of the output is not one of them.
+// OutputFile is an output file that may be copied to other machines: a segment of a stream, or the timestamps (marks)
+// of a segment. The file with the unmasked end of the output is never an OutputFile.
 type OutputFile struct {
 	Name   string
 	Stream Stream
@@ -47,7 +47,8 @@ func (l Logs) Files() ([]OutputFile, error) {
 	return l.list(func(OutputFile) bool { return true })
 }
 
-// list prefers the pack. A pack may replace the directory while that is being listed, so it looks for one again afterwards.
+// list returns the wanted files from the pack, or else from the directory. A pack may replace the directory during the
+// listing, so list checks for a pack again afterwards.
 func (l Logs) list(wanted func(OutputFile) bool) (files []OutputFile, err error) {
 	pack, err := outputfs.ReadPack(l.Dir)
 	if pack == nil && err == nil {
@@ -85,7 +86,7 @@ func listDir(dir string, wanted func(OutputFile) bool) (files []OutputFile, err 
 		if !ok || !wanted(f) {
 			continue
 		}
-		if info, err := e.Info(); err == nil { // otherwise it has just been rotated away
+		if info, err := e.Info(); err == nil { // an error means that rotation has just deleted the file
 			f.Size, f.Modified = info.Size(), info.ModTime()
 			files = append(files, f)
 		}
@@ -93,7 +94,7 @@ func listDir(dir string, wanted func(OutputFile) bool) (files []OutputFile, err 
 	return files, err
 }
 
-// openFile is a file of the output in either form. It stays readable when the output changes form.
+// openFile is an open output file from a directory or a pack. It stays readable if the output is packed or unpacked.
 type openFile interface {
 	io.ReaderAt
 	io.Closer
@@ -114,7 +115,7 @@ func (l Logs) open(s outputfs.Segment) (openFile, error) {
 		if err == nil {
 			return file, nil
 		}
-		pack, _ = outputfs.ReadPack(l.Dir) // it may just have replaced the directory
+		pack, _ = outputfs.ReadPack(l.Dir) // a pack may just have replaced the directory
 	}
 	if pack == nil {
 		return nil, err

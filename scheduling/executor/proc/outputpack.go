@@ -8,10 +8,10 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// maxMarkLine is more than the length of a line in a file of marks.
+// maxMarkLine is an upper bound for the length of a line in a file of marks.
 const maxMarkLine = 48
 
-// beginPack makes the output begin as a pack. It must be called before the first write.
+// beginPack makes the output start in a single pack file instead of a directory. Call it before the first write.
 func (o *output) beginPack() {
 	if o.dir != "" {
 		o.pack = &outputfs.Writer{Dir: o.dir}

@@ -11,14 +11,14 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// A segment may have a file of marks beside it, a line each: an offset, and when the bytes before it had been
-// printed. Those behind the last mark go by the segment's modification time. So a program that prints
-// all at once costs no second file.
+// Marks are the timestamps of output. A segment may have a file of marks, in which each line holds an offset and the
+// time by which the preceding bytes were printed. The bytes after the last mark use the segment's modification time,
+// so a program that prints everything at once needs no second file.
 const (
-	// markEvery is the longest time of printing that shares a mark.
+	// markEvery is the longest period of output that one mark covers.
 	markEvery = 100 * time.Millisecond
-	// A segment has freeMarks and one more for each bytesPerMark of it, but no more than maxMarks. Where they run
-	// out, times get coarser.
+	// A segment may have freeMarks marks plus one for every bytesPerMark bytes, up to maxMarks. Beyond that, its
+	// timestamps become less precise.
 	freeMarks    = 1024
 	bytesPerMark = 256
 	maxMarks     = 1 << 15
@@ -27,14 +27,14 @@ const (
 	fileClockLag = 10 * time.Millisecond
 )
 
-// marker is the state of the marks of a stream's open segment.
+// marker tracks the marks of the segment that is being written.
 type marker struct {
 	// first and last are the times of the writes since the last mark.
 	first, last time.Time
 	count       int64
 }
 
-// mark is called before each write to a segment.
+// mark stores a mark if one is due. It must be called before each write to a segment.
 func (o *output) mark(s *streamFiles, now time.Time) {
 	m, start := &s.marker, s.starts[len(s.starts)-1]
 	if s.end == start {
@@ -47,7 +47,7 @@ func (o *output) mark(s *streamFiles, now time.Time) {
 	m.last = now
 }
 
-// storeMark leaves out a mark that cannot be stored: its bytes then go by the next.
+// storeMark appends a mark to a segment's file of marks. It ignores failures, because the next mark then covers those bytes.
 func (o *output) storeMark(segment outputfs.Segment, m Mark) {
 	const block = 4096
 	if o.room.take(block, 1) != nil {
@@ -67,13 +67,13 @@ func (o *output) storeMark(segment outputfs.Segment, m Mark) {
 	}
 }
 
-// Mark dates the bytes of a stream before End: they were printed by Time, on this machine's wall clock.
+// Mark states that the bytes of a stream before the offset End were printed by Time, on this machine's wall clock.
 type Mark struct {
 	End  int64
 	Time time.Time
 }
 
-// Marks returns, in their order, the marks of the segments that have bytes from from on and before to.
+// Marks returns, in order, the marks of all segments that overlap the byte range [from, to).
 func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 	segs, err := l.segments(s)
 	var marks []Mark

@@ -9,24 +9,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// copyBytes is the default size of a pipe.
+// copyBytes is the size of a copy buffer, which equals the default capacity of a pipe.
 const copyBytes = 64 << 10
 
-// overLimitTurn is held while a stream is copied whose attempt has exceeded its output limit. However many programs
-// print without end, copying their output thus takes at most one core.
+// overLimitTurn is a lock that is held while copying the output of an attempt that has exceeded its output limit. All
+// such attempts together therefore use at most one core for copying.
 type overLimitTurn chan struct{}
 
-// copyBuffers are held only while there is something to copy, so that a
-// thousand silent programs hold none.
+// copyBuffers is a pool of buffers that are held only during a copy, so that silent programs use none.
 var copyBuffers = sync.Pool{New: func() any { return new([copyBytes]byte) }}
 
-// pipe carries one stream of one attempt into its output. It is watched until the
-// program prints something, and has a goroutine that copies from then on. The
-// program's end stays open here too: that no process can write any more is of no
-// interest before the attempt ends, and would only wake us.
+// pipe copies one stream of an attempt to its output. The shared watch monitors it until the program first writes, and
+// a dedicated goroutine copies from then on. This process also keeps the write end open, because an EOF before the end
+// of the attempt would only cause a useless wake-up.
 type pipe struct {
-	fd     int // our end; -1 once a file is made of it
-	w      int // the program's end
+	fd     int // the read end; -1 once r owns it
+	w      int // the write end, which the program inherits
 	to     *output
 	stream *streamFiles
 	turn   overLimitTurn
@@ -35,10 +33,10 @@ type pipe struct {
 	key   uint64
 
 	mu   sync.Mutex
-	over bool     // taken over by finish
-	r    *os.File // our end, while it is copied from
+	over bool     // finish has been called
+	r    *os.File // the read end, once the copying goroutine has started
 
-	finished chan struct{} // closed by finish: take what is there and end
+	finished chan struct{} // closed by finish, to make the copying goroutine drain the pipe and return
 	done     chan struct{} // closed when the copying has ended
 }
 
@@ -50,7 +48,7 @@ func newPipe(to *output, stream *streamFiles, turn overLimitTurn) (*pipe, error)
 	return &pipe{fd: fds[0], w: fds[1], to: to, stream: stream, turn: turn}, nil
 }
 
-// close lets go of both ends.
+// close closes both ends of the pipe.
 func (p *pipe) close() {
 	unix.Close(p.w)
 	if p.r != nil {
@@ -60,18 +58,18 @@ func (p *pipe) close() {
 	}
 }
 
-// begin takes what comes. finish must follow.
+// begin starts to wait for output. The caller must call finish afterwards.
 func (p *pipe) begin(w *watch) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.watch = w
 	var err error
 	if p.key, err = w.add(p.fd, p.ready); err != nil {
-		p.copyLocked() // as well, and dearer
+		p.copyLocked() // fall back to a dedicated goroutine, which costs more
 	}
 }
 
-// ready is called when there is something in the pipe.
+// ready starts the copying goroutine. The watch calls it when the pipe becomes readable.
 func (p *pipe) ready() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -80,10 +78,10 @@ func (p *pipe) ready() {
 	}
 }
 
-// unblock is called before the first read, which most pipes never have. It is about our end alone: the
-// program must find an ordinary, blocking one.
+// unblock makes the read end non-blocking. It is called only before the first read, which most pipes never need. The
+// program's end remains blocking, as programs expect.
 func (p *pipe) unblock() {
-	_, _ = unix.FcntlInt(uintptr(p.fd), unix.F_SETFL, unix.O_NONBLOCK) // fails never on an open descriptor
+	_, _ = unix.FcntlInt(uintptr(p.fd), unix.F_SETFL, unix.O_NONBLOCK) // cannot fail on an open descriptor
 }
 
 func (p *pipe) copyLocked() {
@@ -93,12 +91,12 @@ func (p *pipe) copyLocked() {
 	go p.copy()
 }
 
-// copy runs until finish is called.
+// copy copies from the pipe to the output until finish is called.
 func (p *pipe) copy() {
 	defer close(p.done)
 	raw, err := p.r.SyscallConn()
 	if err != nil {
-		return // not reached: only a closed file has none
+		return // not reached: the file is open
 	}
 	over := false
 	for {
@@ -106,7 +104,7 @@ func (p *pipe) copy() {
 		err := raw.Read(func(fd uintptr) bool {
 			if over {
 				if !p.hasUnread() {
-					return false // a silent attempt must not wait for the turn, because that counts as activity
+					return false // do not wait for the turn without data, because the wait counts as activity
 				}
 				endTurn := p.awaitTurn()
 				defer endTurn()
@@ -116,7 +114,7 @@ func (p *pipe) copy() {
 			over = over || exceeded
 			return !again
 		})
-		if err != nil { // the deadline that finish sets
+		if err != nil { // finish has set an expired deadline
 			_ = raw.Control(func(fd uintptr) { p.drain(int(fd)) })
 			return
 		}
@@ -126,8 +124,8 @@ func (p *pipe) copy() {
 	}
 }
 
-// awaitTurn waits for the turn to copy output beyond the limit, and returns a function that ends the turn. The wait counts
-// as a write, because the attempt has printed something, and is not silent while the write of another attempt stalls.
+// awaitTurn acquires overLimitTurn and returns a function that releases it. The wait counts as a write in progress, so
+// that the attempt does not appear idle while another attempt's write stalls.
 func (p *pipe) awaitTurn() (end func()) {
 	p.to.activity.beginWrite()
 	taken := false
@@ -144,8 +142,8 @@ func (p *pipe) awaitTurn() (end func()) {
 	}
 }
 
-// chunk moves what one read gives. again means that nothing is there now; n is
-// 0 at the end of the stream.
+// chunk copies the data of one read to the output. over means that the output limit is exceeded, and again means that
+// the pipe is empty. Otherwise, n is 0 at the end of the stream.
 func (p *pipe) chunk(fd int) (n int, over, again bool) {
 	buf := copyBuffers.Get().(*[copyBytes]byte)
 	defer copyBuffers.Put(buf)
@@ -163,12 +161,12 @@ func (p *pipe) chunk(fd int) (n int, over, again bool) {
 	}
 }
 
-// drain takes what the pipe holds and no more: a daemon that escaped may still
-// be writing.
+// drain copies the data that remains in the pipe. It stops after the pipe's capacity, because an escaped daemon may
+// still be writing.
 func (p *pipe) drain(fd int) {
 	n, _, again := p.chunk(fd)
 	if n == 0 || again {
-		return // as most are
+		return // the pipe is empty, which is the usual case
 	}
 	left, err := unix.FcntlInt(uintptr(fd), unix.F_GETPIPE_SZ, 0)
 	if err != nil {
@@ -181,7 +179,7 @@ func (p *pipe) drain(fd int) {
 	}
 }
 
-// printed reports whether the program has printed anything that is or must be stored.
+// printed reports whether the program has written anything to the pipe.
 func (p *pipe) printed() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -198,8 +196,8 @@ func (p *pipe) hasUnread() bool {
 	return err == nil && n > 0
 }
 
-// finish stores what the dead programs left in the pipe, ends the copying and closes
-// the pipe. silent means that it was found empty after they died.
+// finish stores the remaining output after the attempt's processes have exited, and closes the pipe. silent means that
+// the pipe is already known to be empty.
 func (p *pipe) finish(silent bool) {
 	p.mu.Lock()
 	p.over = true
@@ -207,7 +205,7 @@ func (p *pipe) finish(silent bool) {
 	p.mu.Unlock()
 	if copied {
 		close(p.finished)
-		_ = p.r.SetReadDeadline(past) // fails where the copying has failed already
+		_ = p.r.SetReadDeadline(past) // fails only if the copying has already failed
 		<-p.done
 	} else {
 		p.watch.drop(p.key)

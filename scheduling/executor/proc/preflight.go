@@ -14,43 +14,41 @@ import (
 )
 
 const (
-	// maxPreflights bounds the programs that are checked, and may hang, at one time.
+	// maxPreflights limits the number of concurrent preflights, each of which may hang.
 	maxPreflights = 256
-	// slowPreflight is how long a preflight may take before its starts watch their expiry and context.
-	// Hardly any takes so long, and the others need no timer for each start.
+	// slowPreflight is how long a preflight may run before its starts begin to monitor their expiry and context. Almost
+	// all preflights finish sooner, which saves a timer for each start.
 	slowPreflight = 5 * time.Millisecond
 )
 
-// lookup is all of a request that its preflight depends on.
+// lookup holds the fields of a request that its preflight depends on.
 type lookup struct {
 	program, dir, path, user string
 	optionalDir              bool
 }
 
-// found is what a preflight has found.
+// found is the result of a preflight.
 type found struct {
-	path string              // of the program
+	path string              // the path of the program
 	dir  string              // the working directory
-	who  *account            // nil: as this process
-	cred *syscall.Credential // nil: the same
+	who  *account            // nil to run as this process's user
+	cred *syscall.Credential // nil to keep this process's credentials
 }
 
-// preflights are those that have not begun, with the starts that wait for each.
+// preflights holds the preflights that have not begun yet, and the starts that wait for each.
 type preflights struct {
 	mu      sync.Mutex
 	waiting map[lookup][]*launch
-	running chan struct{} // of maxPreflights
+	running chan struct{} // a semaphore with capacity maxPreflights
 }
 
-// preflight has the program of a start and its folder read before the fork. An exec on a
-// file system that has gone away hangs, and a Go program hangs with it: until the
-// exec is through, the thread that forked holds what the next collection of
-// garbage, and with it every other goroutine, waits for. A preflight hangs too, but
-// alone, while the start is refused at its expiry: nothing was forked. What it
-// finds is left for the exec to report.
+// preflight reads a start's program and working directory before the fork. An exec on an unresponsive file system
+// would hang the whole process, because the next garbage collection waits for the forking thread, and all goroutines
+// wait for the collection. A hung preflight blocks only its own goroutine, and the start is refused at its expiry.
+// Read errors are left for the exec to report.
 //
-// Starts of one program come together, as shards and scripts do. They share a preflight that has not begun, so
-// it is as recent as one of their own. They also reach the threads that fork together, and wake them once.
+// Starts of the same program often arrive together, as shards and scripts do. They share a preflight if it has not
+// begun yet, so its result is never stale. They then also reach the forking threads together, and wake them only once.
 func (m *Manager) preflight(l *launch) {
 	of := lookup{l.req.Argv[0], l.req.Dir, searchPath(l.req.Env), l.req.User, l.req.OptionalDir}
 	p := &m.preflights
@@ -61,7 +59,7 @@ func (m *Manager) preflight(l *launch) {
 	}
 }
 
-// runPreflight sends the starts that wait for it on their way, unless they were refused meanwhile.
+// runPreflight runs one preflight, and passes the result to each waiting start that has not been refused meanwhile.
 func (m *Manager) runPreflight(of lookup) {
 	m.preflights.mu.Lock()
 	starts := m.preflights.waiting[of]
@@ -84,7 +82,7 @@ func (m *Manager) runPreflight(of lookup) {
 	}
 }
 
-// awaitPreflight refuses the start if its expiry or the end of its context comes before done.
+// awaitPreflight refuses the start if it expires or its context ends before done is closed.
 func (l *launch) awaitPreflight(of lookup, done <-chan struct{}) {
 	var expiry <-chan time.Time
 	if l.req.Expiry != 0 {
@@ -117,7 +115,7 @@ func (m *Manager) find(of lookup) (f found, err error) {
 		if errors.Is(err, ErrExhausted) {
 			return f, err
 		}
-		if isExhausted(err) { // the node is at fault, and not the task
+		if isExhausted(err) { // a lack of resources is not the task's fault, so refuse the start
 			return f, fmt.Errorf("%w: %w", ErrExhausted, err)
 		}
 		if err == nil {
@@ -143,7 +141,7 @@ func (m *Manager) find(of lookup) (f found, err error) {
 	return f, nil
 }
 
-// touchProgram reads what an exec reads first. Errors are the exec's to meet.
+// touchProgram reads the metadata and the first bytes that an exec would read. It ignores errors, which the exec will report.
 func touchProgram(path, dir string) {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(dir, path)
@@ -152,7 +150,7 @@ func touchProgram(path, dir string) {
 	for _, p := range []string{dir, path} {
 		var st unix.Stat_t
 		if unix.Stat(p, &st) != nil || st.Mode&unix.S_IFMT != unix.S_IFREG {
-			continue // a fifo would hang, and no exec does for it
+			continue // opening a FIFO would block, whereas an exec rejects it at once
 		}
 		fd, err := unix.Open(p, unix.O_RDONLY|unix.O_CLOEXEC, 0)
 		if err != nil {

@@ -5,16 +5,13 @@ import (
 	"time"
 )
 
-// processScan is what one scan of the processes has found, by what they are asked for.
-// It is shared, and never changed.
+// processScan is the indexed result of one scan of the processes. It is shared between callers and immutable.
 type processScan struct {
 	orphans map[procKey]bool
-	marks   map[string][]procStat // orphans, by the attempt's mark
-	// unsure: an orphan has shown no environment, and may be on its way through an
-	// exec.
+	marks   map[string][]procStat // the orphans, by their value of Marker
+	// unsure is true if an orphan has an empty environment, and may be in the middle of an exec.
 	unsure bool
-	// sessions are those of orphans; after scanAll, of every process, which
-	// pids and children hold too.
+	// sessions holds the orphans by session ID. After scanAll, sessions, pids and children index all processes of the host.
 	sessions map[int][]procStat
 	pids     map[int]procStat
 	children map[int][]procStat
@@ -43,7 +40,7 @@ func (o *orphans) scanOrphans() *processScan {
 
 // scanAll reads every process of the host.
 func (o *orphans) scanAll() *processScan {
-	s := o.scanOrphans() // first: an orphan of now is in the list of then
+	s := o.scanOrphans() // scan the orphans first, so that the later, full list includes them
 	all, err := processes()
 	if err != nil {
 		return &processScan{err: err}
@@ -58,8 +55,7 @@ func (o *orphans) scanAll() *processScan {
 	return s
 }
 
-// markOf returns the mark that an orphan carries or has carried: it stays its own
-// when an exec erases it. The caller holds mu.
+// markOf returns an orphan's value of Marker. The value is cached, because an exec may erase it. The caller must hold o.mu.
 func (o *orphans) markOf(p procStat) (mark string, unsure bool) {
 	if mark := o.marked[p.key()]; mark != "" {
 		return mark, false
@@ -79,7 +75,7 @@ func (o *orphans) markOf(p procStat) (mark string, unsure bool) {
 	return "", time.Since(since) < blankTimeout
 }
 
-// holdsAny reports whether one of these is among the orphans.
+// holdsAny reports whether any of the known processes is an orphan.
 func (s *processScan) holdsAny(known map[procKey]bool) bool {
 	for key := range known {
 		if s.orphans[key] {
@@ -89,8 +85,7 @@ func (s *processScan) holdsAny(known map[procKey]bool) bool {
 	return false
 }
 
-// closure returns the attempt's session, what is known to be its, and every
-// descendant of either.
+// closure returns the processes in the attempt's session, the processes in id.known, and all their descendants.
 func (s *processScan) closure(id *processIdentity) (found []procStat) {
 	seen := make(map[int]bool)
 	add := func(p procStat) {
@@ -115,23 +110,21 @@ func (s *processScan) closure(id *processIdentity) (found []procStat) {
 	return found
 }
 
-// A scan begins after the one before it plus this many times what that took, at most
-// the pause: to wait for the ends of hundreds of attempts that ignore a SIGTERM must
-// not take a core for as long as their grace.
+// The pause between two scans is scanRest times the duration of the previous scan, up to maxScanRest. Otherwise,
+// waiting for hundreds of attempts that ignore SIGTERM would occupy a core for their whole grace period.
 const (
 	scanRest    = 3
 	maxScanRest = 100 * time.Millisecond
 )
 
-// sharedScan makes one scan serve all callers that ask before it begins: what is
-// found is never older than the call, and hundreds of calls at once cost two
-// scans, not hundreds.
+// sharedScan lets all callers that arrive before a scan begins share its result. The result is therefore never older
+// than the call, and hundreds of concurrent calls need only two scans.
 type sharedScan struct {
-	turn chan struct{} // of one: held by the caller that scans
-	rest time.Time     // when the next may begin; guarded by turn
+	turn chan struct{} // a lock that the scanning caller holds
+	rest time.Time     // the earliest start of the next scan; guarded by turn
 
 	mu   sync.Mutex
-	next *pendingScan // not begun; nil: none
+	next *pendingScan // the scan that has not begun yet, or nil
 }
 
 type pendingScan struct {

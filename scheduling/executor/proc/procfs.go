@@ -10,15 +10,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// procStat is what /proc says of one process. pid and start together name a
-// process for the whole uptime; a pid alone may be used again.
+// procStat holds fields of /proc/PID/stat. A PID can be reused, but pid and start together are unique until the next boot.
 type procStat struct {
 	pid, ppid, pgrp, session int
 	state                    byte
 	start                    uint64 // clock ticks since boot
 }
 
-// procKey names a process for the whole uptime.
+// procKey identifies a process uniquely until the next boot.
 type procKey struct {
 	pid   int
 	start uint64
@@ -28,7 +27,7 @@ func (p procStat) key() procKey { return procKey{p.pid, p.start} }
 
 func (p procStat) dead() bool { return p.state == 'Z' || p.state == 'X' || p.state == 'x' }
 
-// readStat reads one process; false means that it is gone.
+// readStat reads the status of a process. It returns false if the process no longer exists.
 func readStat(pid int) (procStat, bool) {
 	var buf [1024]byte
 	n, err := readProc("/proc/"+strconv.Itoa(pid)+"/stat", buf[:])
@@ -38,8 +37,7 @@ func readStat(pid int) (procStat, bool) {
 	return parseStat(pid, buf[:n])
 }
 
-// parseStat parses the content of /proc/PID/stat. The command's name, in
-// parentheses, may hold anything, parentheses included.
+// parseStat parses the content of /proc/PID/stat. The command name is in parentheses, and may itself contain parentheses.
 func parseStat(pid int, b []byte) (procStat, bool) {
 	end := bytes.LastIndexByte(b, ')')
 	if end < 0 {
@@ -115,9 +113,8 @@ func processes() ([]procStat, error) {
 // the marker.
 const maxEnvironBytes = 256 << 10
 
-// markerOf returns the mark that a process carries in its environment. blank
-// means that the environment is empty or cannot be read, which is also so for
-// a moment in the middle of an exec (ESRCH, or no bytes) and of an exit.
+// markerOf returns the value of Marker in a process's environment. blank means that the environment is empty or
+// unreadable, which also happens briefly during an exec or an exit.
 func markerOf(pid int, buf []byte) (mark string, blank bool) {
 	n, err := readProc("/proc/"+strconv.Itoa(pid)+"/environ", buf)
 	if err != nil || n == 0 {
@@ -125,34 +122,33 @@ func markerOf(pid int, buf []byte) (mark string, blank bool) {
 	}
 	for kv := range bytes.SplitSeq(buf[:n], []byte{0}) {
 		if v, ok := bytes.CutPrefix(kv, []byte(Marker+"=")); ok {
-			mark = string(v) // the last one wins, as it was added last
+			mark = string(v) // use the last value, because the Manager appends the marker
 		}
 	}
 	return mark, false
 }
 
-// signalProcess sends a signal to exactly this process, never to another one
-// that got its pid meanwhile.
+// signalProcess sends signals to p. It uses a pidfd and the start time to avoid a process that has reused the PID.
 func signalProcess(p procStat, sigs ...unix.Signal) {
 	fd, err := unix.PidfdOpen(p.pid, 0)
 	if err != nil {
-		return // gone
+		return // the process has exited
 	}
 	defer unix.Close(fd)
 	if now, ok := readStat(p.pid); !ok || now.start != p.start {
 		return
 	}
 	for _, sig := range sigs {
-		_ = unix.PidfdSendSignal(fd, sig, nil, 0) // it can only be gone by now
+		_ = unix.PidfdSendSignal(fd, sig, nil, 0) // fails if the process has exited
 	}
 }
 
-// alive drops the dead ones from a list, in place.
+// alive removes the dead processes from a list, in place.
 func alive(all []procStat) []procStat {
 	return slices.DeleteFunc(all, procStat.dead)
 }
 
-// closure adds to the seeds every descendant of theirs.
+// closure returns the processes for which seed is true, and all their descendants.
 func closure(all []procStat, seed func(procStat) bool) []procStat {
 	children := make(map[int][]procStat, len(all))
 	var queue []procStat

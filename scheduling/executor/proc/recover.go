@@ -7,8 +7,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// recover takes over the predecessor's attempts, and kills their processes. An attempt is listed as running until all
-// its processes are gone, so that the cluster does not repeat it meanwhile.
+// recover takes over the attempts of the previous Manager, and kills their processes. An attempt is listed as running
+// until all its processes are gone, so that the cluster does not repeat it meanwhile.
 func (m *Manager) recover(ctx context.Context, records []record) error {
 	open := make(map[string]record)
 	for _, rec := range records {
@@ -30,7 +30,7 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 		}
 		a.end(m.restartedResult(rec))
 		err := m.journal.append(record{Op: opEnd, ID: id, Dir: rec.Dir, Result: a.result})
-		if IsFull(err) { // the next New says the same of it
+		if IsFull(err) { // the next New derives the same result from the start record
 			m.log.Warn("the disk is full, so the supervisor cannot save that its last stop interrupted an attempt; free some space; it saves that when the service next starts",
 				"attempt", id, "error", err)
 		} else if err != nil {
@@ -68,7 +68,7 @@ func (m *Manager) awaitSurvivors(search *survivors, held map[*attempt]record) {
 func (m *Manager) restartedResult(start record) *Result {
 	r := &Result{
 		ID: start.ID, ExitResult: model.ExitResult{Outcome: model.AttemptKilled, ExitCode: -1}, Reason: ReasonRestarted,
-		Error:     "the process that held it ended; it may have started",
+		Error:     "the supervisor stopped before the attempt ended; the attempt may have started",
 		StartedAt: start.At, StartedMono: start.Mono,
 		EndedAt: wall(), EndedMono: Mono(),
 	}
@@ -76,7 +76,7 @@ func (m *Manager) restartedResult(start record) *Result {
 	return r
 }
 
-// replay applies one record: open holds what has started and not ended.
+// replay applies one journal record. open holds the start records of the attempts that have not ended.
 func (m *Manager) replay(rec record, open map[string]record) {
 	if rec.Op == opLogin {
 		return
@@ -98,7 +98,7 @@ func (m *Manager) replay(rec record, open map[string]record) {
 	}
 }
 
-// describeOutput fills in what the files still hold.
+// describeOutput sets the output fields of r from the files that remain in dir.
 func (m *Manager) describeOutput(dir string, r *Result) {
 	if dir == "" {
 		return

@@ -18,9 +18,8 @@ func (m *Manager) Start(ctx context.Context, req StartRequest) error {
 	return <-answer
 }
 
-// Launch is Start for a caller that does not wait: done is called once, with what
-// Start returns, and must not block. Where the program's file system hangs it is
-// called all the same, at the expiry or when ctx ends.
+// Launch is an asynchronous Start. It calls done exactly once with the result of Start, and done must not block. If
+// the program's file system hangs, done is still called when the request expires or ctx ends.
 func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)) {
 	req, err := req.withDefaults()
 	if err != nil {
@@ -42,8 +41,7 @@ func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)
 	m.preflight(l)
 }
 
-// admit takes the ID, or refuses. From here on a kill or a lapse of contact
-// finds the attempt.
+// admit registers an attempt under its ID, or refuses the start. From then on, a kill or a lapse of contact affects it.
 func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	stopAfter := model.StopAfterRange{Lower: model.Duration(cmp.Or(req.StopAfter, m.stopAfter)), Upper: model.Duration(req.StopAfterUpper)}
 	a := &attempt{
@@ -78,13 +76,12 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 
 func expired(req StartRequest, now int64) bool { return req.Expiry != 0 && now >= req.Expiry }
 
-// retract makes a refused start as if it had never been.
+// retract releases the resources of a refused start, and removes its attempt from the Manager and the journal.
 func (m *Manager) retract(a *attempt) {
 	a.abandon()
 	m.groups.Discard(a.group)
 	if err := m.journal.append(record{Op: opForget, ID: a.id}); err != nil {
-		// A successor would list it as killed, which is safe: it says more than
-		// what happened, not less.
+		// The next Manager would list the attempt as killed. That is safe, because it only means that it may have started.
 		m.log.Warn("cannot delete the supervisor's record of an attempt that never started; after a restart of the service, it may be listed as killed", "attempt", a.id, "error", err)
 	}
 	m.remove(a)
@@ -93,7 +90,7 @@ func (m *Manager) retract(a *attempt) {
 
 func (m *Manager) mark(id string) string { return m.instance + "/" + id }
 
-// lastCheck runs on the thread that forks next.
+// lastCheck refuses a start that was killed, cancelled or has expired. It runs on the forking thread, just before the fork.
 func lastCheck(ctx context.Context, a *attempt, req StartRequest) error {
 	a.mu.Lock()
 	reason := a.reason
@@ -109,8 +106,7 @@ func lastCheck(ctx context.Context, a *attempt, req StartRequest) error {
 	return nil
 }
 
-// openPipes makes the pipes, which belong to whom the program runs as: it may
-// open its own /dev/stdout again.
+// openPipes creates the pipes for stdout and stderr. They are owned by the program's user, so that it can reopen /dev/stdout.
 func (a *attempt) openPipes(cred *syscall.Credential) error {
 	for _, s := range []*streamFiles{&a.out.out, &a.out.errs} {
 		p, err := newPipe(a.out, s, a.turn)
@@ -127,7 +123,7 @@ func (a *attempt) openPipes(cred *syscall.Credential) error {
 	return nil
 }
 
-// abandon closes what a refused start has opened.
+// abandon closes the pipes and the init connection of an attempt that did not start.
 func (a *attempt) abandon() {
 	for _, p := range a.pipes {
 		p.close()

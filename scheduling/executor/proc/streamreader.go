@@ -8,21 +8,21 @@ import (
 	"slices"
 )
 
-// StreamReader reads much of one stream. Unlike Logs.Read it keeps its segment open and fills the caller's buffer. It is
-// not safe for concurrent use.
+// StreamReader reads large parts of one stream efficiently. Unlike Logs.Read, it keeps its segment open and fills the
+// caller's buffer. It is not safe for concurrent use.
 type StreamReader struct {
 	logs   Logs
 	stream Stream
 	file   openFile
-	// open is the segment of file, with its size when it was opened.
+	// open describes the segment that file refers to, with its size at the time when it was opened.
 	open OutputFile
 }
 
 // Reader returns a reader of a stream. The caller must close it.
 func (l Logs) Reader(s Stream) *StreamReader { return &StreamReader{logs: l, stream: s} }
 
-// Read reads from offset on, or from the first stored byte after it, whose offset it returns. One call reads from one
-// segment. It returns io.EOF if there is no such byte.
+// Read reads from one segment, starting at offset or, if that byte was dropped, at the next stored byte. It returns
+// the offset at which the data begins, or io.EOF if nothing is stored at or after offset.
 func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err error) {
 	if r.file == nil || offset < r.open.Start || offset >= r.open.end() {
 		if err := r.seek(offset); err != nil {

@@ -13,11 +13,12 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
-// survivorPause is the time between two scans for the processes of a predecessor.
+// survivorPause is the time between two scans for the processes that the previous Manager left behind.
 const survivorPause = 5 * time.Millisecond
 
-// survivors finds the processes of a predecessor's attempts, which it identifies by their marks. A process belongs to
-// an attempt if it is in one of its cgroups, shares a session with a process that has its mark, or descends from either.
+// survivors finds the processes of the previous Manager's attempts, which it identifies by their Marker values
+// (marks). A process belongs to an attempt if it is in one of the attempt's cgroups, shares a session with a process
+// that has the attempt's mark, or descends from such a process.
 type survivors struct {
 	marks  map[string]bool
 	first  int64 // the earliest start, Mono ns
@@ -31,7 +32,7 @@ type survivors struct {
 func newSurvivors(boot string, open map[string]record, records []record, timeout time.Duration) *survivors {
 	s := &survivors{timeout: timeout, groups: make(map[cgroup.Ref]string), known: make(map[procKey]string)}
 	s.marks, s.first = marksOf(boot, open)
-	for _, rec := range records { // in order, so that a reused group belongs to its latest attempt
+	for _, rec := range records { // later records win, so a reused cgroup belongs to its latest attempt
 		if s.marks[rec.Mark] && rec.Group.Exists() {
 			s.groups[rec.Group] = rec.Mark
 		}

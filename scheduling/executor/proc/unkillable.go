@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// noteKill is called by the attempt's owner before each SIGKILL. It reports the processes that outlast the first one.
+// noteKill reports the processes that are still alive killTimeout after the first SIGKILL. The attempt's owner
+// goroutine calls it before each SIGKILL.
 func (a *attempt) noteKill() {
 	if a.firstKill.IsZero() {
 		a.firstKill = time.Now()
@@ -29,7 +30,7 @@ func (a *attempt) setUnkillable(pids []int) {
 	}
 }
 
-// unkillableNames returns the processes of setUnkillable, or "" if the attempt has ended.
+// unkillableNames returns the process names that setUnkillable has recorded, or "" if the attempt is not running.
 func (a *attempt) unkillableNames() string {
 	a.mu.Lock()
 	defer a.mu.Unlock()

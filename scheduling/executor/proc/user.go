@@ -19,16 +19,15 @@ const (
 	defaultShell = "/bin/sh"
 )
 
-// account is as whom an attempt runs.
+// account describes the user that an attempt runs as.
 type account struct {
 	name, home, shell string
 	uid, gid          uint32
-	groups            []uint32 // supplementary
+	groups            []uint32 // the supplementary groups
 }
 
-// findUser resolves "name", "uid", "name:gid" or "uid:gid" as the host knows it
-// now. A uid without a user needs a gid: guessing one could grant a lot. Of whom the
-// host's files do not know, elsewhere is asked, unless the numbers say enough.
+// findUser resolves "name", "uid", "name:gid" or "uid:gid". A uid without an account requires a gid, because a guessed group
+// could grant unintended access. If the host's files lack the user, findUser calls elsewhere, unless spec is "uid:gid".
 func findUser(spec string, elsewhere func(who string) (*account, error)) (*account, error) {
 	who, group, explicit := strings.Cut(spec, ":")
 	id, err := knownUser(who)
@@ -56,8 +55,7 @@ func findUser(spec string, elsewhere func(who string) (*account, error)) (*accou
 	return id, nil
 }
 
-// knownUser looks a user up by name, or by number where it is one; nil if there
-// is no such user.
+// knownUser looks up a user in the host's files, by name and then by uid. It returns nil if there is no such user.
 func knownUser(who string) (*account, error) {
 	u, err := user.Lookup(who)
 	if _, nerr := parseID(who); err != nil && nerr == nil {
@@ -90,8 +88,7 @@ func knownUser(who string) (*account, error) {
 	return id, nil
 }
 
-// parseID parses a uid or gid. The highest number means "unchanged" to the
-// kernel, and must not be taken for a user.
+// parseID parses a uid or gid. It rejects the highest number, which the kernel interprets as "leave unchanged".
 func parseID(s string) (uint32, error) {
 	n, err := strconv.ParseUint(s, 10, 32)
 	if err == nil && n == 1<<32-1 {
@@ -100,7 +97,7 @@ func parseID(s string) (uint32, error) {
 	return uint32(n), err
 }
 
-// shellOf returns a user's login shell, where the host's own file has it.
+// shellOf returns a user's login shell from /etc/passwd, or defaultShell if it is not listed there.
 func shellOf(name string) string {
 	f, err := os.Open(passwdFile)
 	if err != nil {
@@ -116,8 +113,8 @@ func shellOf(name string) string {
 	return defaultShell
 }
 
-// credential is what the kernel needs to make a process this user's; nil where
-// it is already, given as whom the agent runs.
+// credential returns the credentials for running a process as this account, given the agent's own uid and gid. It
+// returns nil if the agent is not root and already runs as the account.
 func (id *account) credential(uid, gid int) (*syscall.Credential, error) {
 	if uid == 0 {
 		return &syscall.Credential{Uid: id.uid, Gid: id.gid, Groups: id.groups}, nil
@@ -128,8 +125,8 @@ func (id *account) credential(uid, gid int) (*syscall.Credential, error) {
 	return nil, fmt.Errorf("cannot run as user %s: only root can, and the agent runs as uid %d", id.name, uid)
 }
 
-// CheckUser reports why nothing could be started as that user (see StartRequest) now; nil if it
-// could. It takes up to three seconds where a directory service does not answer.
+// CheckUser returns an error if no process could be started as the user (see StartRequest). It takes up to three
+// seconds if the directory service does not respond.
 func CheckUser(spec string) error {
 	id, err := findUser(spec, newNSS().user)
 	if err == nil {
@@ -141,11 +138,11 @@ func CheckUser(spec string) error {
 // Homes finds the home directories of users. It is safe for concurrent use.
 type Homes struct{ nss *nss }
 
-// NewHomes returns one that asks the host's files, then its directory service.
+// NewHomes returns a Homes that looks up users in the host's files, and then in its directory service.
 func NewHomes() Homes { return Homes{newNSS()} }
 
-// Of returns the home of a user (see StartRequest), or of this process's if that is empty. It takes up to three
-// seconds where a directory service does not answer.
+// Of returns the home directory of a user (see StartRequest), or of this process's user if spec is empty. It takes up
+// to three seconds if the directory service does not respond.
 func (h Homes) Of(spec string) (string, error) {
 	id, err := findUser(cmp.Or(spec, strconv.Itoa(os.Geteuid())), h.nss.user)
 	if err != nil {
@@ -154,8 +151,7 @@ func (h Homes) Of(spec string) (string, error) {
 	return id.home, nil
 }
 
-// OwnEnvironment returns HOME, LOGNAME, SHELL and USER of the user that this process runs
-// as, from the host's own file; nothing if that does not know the user.
+// OwnEnvironment returns HOME, LOGNAME, SHELL and USER for this process's user, or nil if /etc/passwd lacks that user.
 func OwnEnvironment() map[string]string {
 	id, err := knownUser(strconv.Itoa(os.Geteuid()))
 	if err != nil || id == nil {
@@ -182,7 +178,7 @@ func UsableShell(shell string) string {
 	return shell
 }
 
-// environment returns env with the account's variables, except for those that keep names.
+// environment returns env with the account's HOME, LOGNAME, SHELL and USER, except for the variables listed in keep.
 func (id *account) environment(env, keep []string) []string {
 	own := slices.DeleteFunc(id.variables(), func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")

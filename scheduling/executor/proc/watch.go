@@ -8,12 +8,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// watch waits for descriptors of all attempts with one goroutine. Most attempts are
-// short and silent: goroutines of their own, which wait for their output and for their
-// end, would cost them more than their pipes do.
+// watch waits for the file descriptors of all attempts in one goroutine, with epoll. Most attempts are short and print
+// nothing, so dedicated goroutines for their output and their exit would cost more than their pipes do.
 type watch struct {
 	epoll *os.File
-	after func() // called once all that one poll has found has been called; nil: nothing
+	after func() // if not nil, called after the callbacks of each poll
 	ended chan struct{}
 
 	mu   sync.Mutex
@@ -26,7 +25,7 @@ func newWatch(after func()) (*watch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("watch descriptors: %w", err)
 	}
-	if err := unix.SetNonblock(fd, true); err != nil { // so that the runtime waits for it
+	if err := unix.SetNonblock(fd, true); err != nil { // lets the Go runtime's poller wait for it
 		unix.Close(fd)
 		return nil, fmt.Errorf("watch descriptors: %w", err)
 	}
@@ -38,9 +37,8 @@ func newWatch(after func()) (*watch, error) {
 	return w, nil
 }
 
-// add has f called once, when the descriptor can be read, on the goroutine of the
-// watch: f must not block. The caller drops the key before it closes the
-// descriptor.
+// add arranges for f to be called once when fd becomes readable. f runs in the watch's goroutine and must not block.
+// The caller must call drop with the key before it closes fd.
 func (w *watch) add(fd int, f func()) (key uint64, err error) {
 	w.mu.Lock()
 	w.last++
@@ -49,7 +47,7 @@ func (w *watch) add(fd int, f func()) (key uint64, err error) {
 	w.mu.Unlock()
 	raw, err := w.epoll.SyscallConn()
 	if err == nil {
-		event := unix.EpollEvent{Events: unix.EPOLLIN | unix.EPOLLONESHOT, Fd: int32(uint32(key)), Pad: int32(uint32(key >> 32))} //nolint:gosec // the kernel keeps 64 bits for us
+		event := unix.EpollEvent{Events: unix.EPOLLIN | unix.EPOLLONESHOT, Fd: int32(uint32(key)), Pad: int32(uint32(key >> 32))} //nolint:gosec // the key is split over two 32-bit fields
 		cerr := raw.Control(func(epoll uintptr) { err = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_ADD, fd, &event) })
 		if err == nil {
 			err = cerr
@@ -62,7 +60,7 @@ func (w *watch) add(fd int, f func()) (key uint64, err error) {
 	return key, nil
 }
 
-// drop makes sure that nothing is called from now on that has not begun.
+// drop cancels a callback, unless it has already begun.
 func (w *watch) drop(key uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -77,14 +75,14 @@ func (w *watch) take(key uint64) func() {
 	return f
 }
 
-// watchedTogether is how many descriptors one poll returns at most.
+// watchedTogether is the maximum number of events that one poll returns.
 const watchedTogether = 64
 
 func (w *watch) run() {
 	defer close(w.ended)
 	raw, err := w.epoll.SyscallConn()
 	if err != nil {
-		return // not reached: only a closed file has none
+		return // not reached: the file is open
 	}
 	var events [watchedTogether]unix.EpollEvent
 	for {
@@ -93,11 +91,11 @@ func (w *watch) run() {
 			n = pollNow(int(fd), events[:])
 			return n > 0
 		}) != nil {
-			return // closed
+			return // the watch was closed
 		}
 		for i := range events[:n] {
 			e := &events[i]
-			if f := w.take(uint64(uint32(e.Pad))<<32 | uint64(uint32(e.Fd))); f != nil { //nolint:gosec // as it was put in
+			if f := w.take(uint64(uint32(e.Pad))<<32 | uint64(uint32(e.Fd))); f != nil { //nolint:gosec // reassembles the key from add
 				f()
 			}
 		}
@@ -116,7 +114,7 @@ func pollNow(epoll int, events []unix.EpollEvent) int {
 	}
 }
 
-// close ends the goroutine.
+// close stops the watch and waits for its goroutine to return.
 func (w *watch) close() {
 	w.epoll.Close()
 	<-w.ended
