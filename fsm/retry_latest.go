@@ -32,7 +32,8 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	return model.OriginOfRetry(old), v.checkNotRepeated(old)
 }
 
-// checkNotRepeated refuses the retry of a run whose work another run is doing or has done (P11).
+// checkNotRepeated refuses the retry of a run whose work another run is doing or has done, because work that
+// is known to have succeeded must not run again.
 func (v *View) checkNotRepeated(r *model.Run) error {
 	other, did := v.SuccessorOf(r)
 	if other == "" || !v.supports(model.FeatureOriginRules) {

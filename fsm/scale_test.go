@@ -175,7 +175,8 @@ func TestEveryCommandHasAScaleCase(t *testing.T) {
 	}
 }
 
-// TestApplyIsBounded runs every case at two small fractions of the limits and of the budget (P12). Doubling the size
+// TestApplyIsBounded checks that no log entry can stall a node.
+// It runs every case at two small fractions of the limits and of the budget. Doubling the size
 // may not much more than double the rows that are read and written, and no entry may write much more than its budget.
 //
 //rota:suite long

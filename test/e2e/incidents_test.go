@@ -49,7 +49,7 @@ func (n *night) answers(incident, command, cause string) {
 
 func soon(in time.Duration) model.Time { return model.At(time.Now().Add(in).Truncate(time.Second)) }
 
-// TestIncidentsOfJobs: P10. The cluster is well, and its jobs are not.
+// TestIncidentsOfJobs checks that an operator's questions get truthful answers when jobs fail in a healthy cluster.
 //
 //rota:suite long
 func TestIncidentsOfJobs(t *testing.T) {

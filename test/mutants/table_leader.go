@@ -92,7 +92,7 @@ var leaderMutants = []mutant{
 	},
 	{
 		name: "late-release", breaks: "a release of spent times that is delivered late discards newer outcomes.",
-		promise: "one outcome a fire (P2).",
+		promise: "one outcome a fire.",
 		edits:   []edit{{"fsm/fire_releasetimes.go", " || spent.End() != item.End", ""}},
 		test:    "^TestSpentTimesRunOnceAfterTheirRelease$", in: "./fsm",
 	},
@@ -104,13 +104,13 @@ var leaderMutants = []mutant{
 	},
 	{
 		name: "former-leader", breaks: "what a node had while it led does not count as a sample of cluster time.",
-		promise: "on time, whichever node leads (P4, rule 0).",
+		promise: "on time, whichever node leads (rule 0).",
 		edits:   []edit{{"scheduling/clustertime/clock.go", `c.leading, c.sampled = false, now`, `c.leading = false`}},
 		test:    "^TestALeaderThatWasKeepsItsTime$", in: "./scheduling/clustertime",
 	},
 	{
 		name: "schedule-cache", breaks: "compiled schedules are kept by name and version, which begins anew once a job was deleted.",
-		promise: "one outcome a fire (P2).",
+		promise: "one outcome a fire.",
 		edits:   []edit{{"scheduling/leader/schedules.go", ` && known.from == spec`, ``}},
 		test:    "^TestCompiledSchedulesFollowTheSpec$", in: "./scheduling/leader",
 	},

@@ -4,19 +4,19 @@ package main
 var outageMutants = []mutant{
 	{
 		name: "age-ignored-by-node", breaks: "a supervisor kills an old task as early as a young one.",
-		promise: "a task survives an outage that is shorter than its age (P16, rule 27).",
+		promise: "a task survives an outage that is shorter than its age (rule 27).",
 		edits:   []edit{{"scheduling/executor/proc/fence.go", `model.Duration(contact-a.admitted)`, `model.Duration(0)`}},
 		test:    "^TestStopAfterGrowsWithAge$", in: "./scheduling/executor/proc",
 	},
 	{
 		name: "age-ignored-by-leader", breaks: "the leader replaces an old task as early as a young one.",
-		promise: "one attempt at a time (P3, rule 19).",
+		promise: "one attempt at a time (rule 19).",
 		edits:   []edit{{"scheduling/leader/losswait.go", `bounds.ForAge(age)`, `bounds.ForAge(age*0)`}},
 		test:    "^TestTheWaitFollowsTheAge$/^old$", in: "./test/sim",
 	},
 	{
 		name: "bounds-not-stored", breaks: "the leader derives the bounds of stop_after from the run's current version.",
-		promise: "one attempt at a time (P3, rule 19).",
+		promise: "one attempt at a time (rule 19).",
 		edits: []edit{{
 			"scheduling/leader/losswait.go", `	age := `,
 			`	if v.Spec(run).PinnedNode(task) == "" {
@@ -34,13 +34,13 @@ var outageMutants = []mutant{
 	},
 	{
 		name: "clock-restart-ignored", breaks: "the leader trusts the age of an attempt after cluster time has gone back.",
-		promise: "one attempt at a time (P3, rule 19).",
+		promise: "one attempt at a time (rule 19).",
 		edits:   []edit{{"fsm/shard_stopafter.go", `settings.ClockRestarts++`, ``}},
 		test:    "^TestAReplacementWaitsThroughChanges$/^all_servers", in: "./test/sim",
 	},
 	{
 		name: "clock-restart-late", breaks: "a leader uses a time from wall clocks although the log has not recorded that.",
-		promise: "one attempt at a time (P3, rule 19).",
+		promise: "one attempt at a time (rule 19).",
 		edits: []edit{{
 			"cmd/rota/agent/bootstrapclock/resume.go", `if err := record(ctx); err != nil {`,
 			`b.begin(choice); if err := record(ctx); err != nil {`,
@@ -49,25 +49,25 @@ var outageMutants = []mutant{
 	},
 	{
 		name: "clock-restart-moves", breaks: "an attempt that has started is moved because cluster time has gone back.",
-		promise: "one attempt at a time (P3, rule 16).",
+		promise: "one attempt at a time (rule 16).",
 		edits:   []edit{{"scheduling/leader/reassign.go", `l.Timing.earliestStart(v, run, s)`, `max(s.Current.ArmedAt, run.StartFrom(s))`}},
 		test:    "^TestAStartedAttemptIsNotMovedAfterTimeWentBack$", in: "./test/sim",
 	},
 	{
 		name: "clock-restart-old-sample", breaks: "a leader continues from a time that a restart has replaced.",
-		promise: "one attempt at a time (P3, rule 0).",
+		promise: "one attempt at a time (rule 0).",
 		edits:   []edit{{"cmd/rota/agent/bootstrapclock/resume.go", ` && r.Restarts == restarts`, ` && restarts > 0`}},
 		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/bootstrapclock",
 	},
 	{
 		name: "clock-restart-under-lease", breaks: "cluster time is restarted while a node may have a lease.",
-		promise: "one attempt at a time (P3, rule 0).",
+		promise: "one attempt at a time (rule 0).",
 		edits:   []edit{{"cmd/rota/agent/bootstrapclock/resume.go", `max(choice.wait, b.cfg.LeaseExpiry)`, `choice.wait`}},
 		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/bootstrapclock",
 	},
 	{
 		name: "claim-not-awaited", breaks: "a node starts an attempt that the log shows as unclaimed.",
-		promise: "one attempt at a time (P3, rule 40).",
+		promise: "one attempt at a time (rule 40).",
 		edits:   []edit{{"scheduling/executor/reconcile.go", `case s.Current.Unclaimed:`, `case false:`}},
 		test:    "^TestNothingIsDecidedBeforeTheClaim$/^started$", in: "./scheduling/executor",
 	},
@@ -79,7 +79,7 @@ var outageMutants = []mutant{
 	},
 	{
 		name: "claim-not-rechecked", breaks: "the leader moves an attempt whose claim has overtaken its decision.",
-		promise: "one attempt at a time (P3, rule 40).",
+		promise: "one attempt at a time (rule 40).",
 		edits:   []edit{{"fsm/shard_displace.go", ` || cmd.Kind == DisplaceUnclaimed && !s.Current.Unclaimed`, ``}},
 		test:    "^TestTheLogOrdersAClaimAndAMove$", in: "./fsm",
 	},
@@ -91,13 +91,13 @@ var outageMutants = []mutant{
 	},
 	{
 		name: "claim-of-old-node", breaks: "an attempt is marked as unclaimed on a node that starts it without a claim.",
-		promise: "one attempt at a time (P3, rule 40).",
+		promise: "one attempt at a time (rule 40).",
 		edits:   []edit{{"fsm/shard_claim.go", `InFormat(node.Format)`, `InFormat(max(node.Format, model.Format))`}},
 		test:    "^TestWhichAttemptsNeedAClaim$", in: "./fsm",
 	},
 	{
 		name: "unclaimed-waits", breaks: "the leader waits for an unclaimed attempt as if it may have started.",
-		promise: "due work leaves a dead machine within seconds (P5, rule 40).",
+		promise: "due work leaves a dead machine within seconds (rule 40).",
 		edits:   []edit{{"scheduling/leader/reassign.go", `unstarted && s.Current.Unclaimed &&`, `false &&`}},
 		test:    "^TestDueWorkLeavesAFailedNode$/^a_worker", in: "./test/sim",
 	},

@@ -4,13 +4,13 @@ package main
 var pipelineMutants = []mutant{
 	{
 		name: "unsealed-values", breaks: "outputs and parameters that contain secrets enter the log in clear.",
-		promise: "a backup does not reveal a secret (P9).",
+		promise: "a backup does not reveal a secret.",
 		edits:   []edit{{"fsm/access_seal.go", `v.sealer != nil && v.sealer.Seals() &&`, `v.sealer != nil && !v.sealer.Seals() &&`}},
 		test:    "^TestSecretValuesAreNeitherStoredNorShown$", in: "./test/e2e",
 	},
 	{
 		name: "erase-one-generation", breaks: "an erasure misses the runs that a called run has notified.",
-		promise: "an erased parameter remains in no run (P9).",
+		promise: "an erased parameter remains in no run.",
 		edits:   []edit{{"scheduling/report/related.go", `s.erased[run.ID], s.jobs[run.Job], s.lowest = true, true, min(s.lowest, run.CreateIndex)`, `s.erased[run.ID], s.jobs[run.Job] = true, true`}},
 		test:    "^TestEraseIncludesTheRunsThatReceivedTheParams$", in: "./test/e2e",
 	},
@@ -40,7 +40,7 @@ var pipelineMutants = []mutant{
 	},
 	{
 		name: "removal-crosses-mounts", breaks: "a removal enters a mounted file system. The test requires root.",
-		promise: "rota never deletes data that is not its own (P13).",
+		promise: "rota never deletes data that is not its own.",
 		edits:   []edit{{"fsm/disk/dirtree/mountpoint.go", `unix.RESOLVE_NO_XDEV`, `0`}},
 		test:    "^TestRemovalStopsAtMountPoints$", in: "./fsm/disk/dirtree",
 	},
@@ -58,19 +58,19 @@ var pipelineMutants = []mutant{
 	},
 	{
 		name: "early-verdict", breaks: "the first skipped or failed dependency ends a task.",
-		promise: "no task starts before its ancestors have ended (P14).",
+		promise: "no task starts before its ancestors have ended.",
 		edits:   []edit{{"fsm/task_graph.go", `if c.supports(model.FeatureAncestorsFirst) {`, `if false {`}},
 		test:    "^TestGraphsMatchTheManualInEveryOrder$", in: "./fsm",
 	},
 	{
 		name: "cleanups-unordered", breaks: "a cancelled task between two cleanup tasks lets both start.",
-		promise: "no task starts before its ancestors have ended (P14).",
+		promise: "no task starts before its ancestors have ended.",
 		edits:   []edit{{"fsm/run_cleanup.go", `if deps.unmet > 0 && v`, `if false && v`}},
 		test:    "^TestSmallestGraphsThatRanOutOfOrder$", in: "./fsm",
 	},
 	{
 		name: "condition-opens-run", breaks: "a run starts in order to evaluate its first condition.",
-		promise: "nothing starts after its start deadline (P4).",
+		promise: "nothing starts after its start deadline.",
 		edits:   []edit{{"fsm/task_placeholder.go", `(isUndecided(t, rt) || c.lacksWorkspace(run, t))`, `false`}},
 		test:    "^TestOpeningARunUsesNoAttempt$", in: "./fsm",
 	},
@@ -100,13 +100,13 @@ var pipelineMutants = []mutant{
 	},
 	{
 		name: "field-unmasked", breaks: "a field that an expression takes from a secret is shown.",
-		promise: "no secret in clear outside its job (P9).",
+		promise: "no secret in clear outside its job.",
 		edits:   []edit{{"scheduling/language/expr/derived.go", `if len(secrets) == 0 ||`, `if true ||`}},
 		test:    "^TestValuesOfARun$", in: "./test/e2e",
 	},
 	{
 		name: "output-in-reason", breaks: "a receiver with no_output gets an error that quotes output.",
-		promise: "no secret in clear outside its job (P9).",
+		promise: "no secret in clear outside its job.",
 		edits:   []edit{{"scheduling/notifier/output.go", `omitQuotedOutput(&shown[i].Event, version)`, ``}},
 		test:    "^TestValuesOfARun$", in: "./test/e2e",
 	},
@@ -118,7 +118,7 @@ var pipelineMutants = []mutant{
 	},
 	{
 		name: "outdated-call-counts", breaks: "a repeated task takes the result of a call from before the retry.",
-		promise: "a success means that the work was done (P14).",
+		promise: "a success means that the work was done.",
 		edits:   []edit{{"fsm/retry.go", `s.State, s.Child = model.ShardCancelled, ""`, `s.State = model.ShardCancelled`}},
 		test:    "^TestARepeatedTaskDoesNotTakeTheResultsOfItsEarlierCalls$", in: "./fsm",
 	},
@@ -160,19 +160,19 @@ var pipelineMutants = []mutant{
 	},
 	{
 		name: "retried-shard-left-out", breaks: "a retry leaves out a node on which the shard has failed.",
-		promise: "a success means that the work was done (P14).",
+		promise: "a success means that the work was done.",
 		edits:   []edit{{"fsm/task_leaveout.go", ` || v.ranEarlier(run, rt, s)`, ``}},
 		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
 	},
 	{
 		name: "started-call-left-out", breaks: "a called run that may have started is left out.",
-		promise: "a success means that the work was done (P14).",
+		promise: "a success means that the work was done.",
 		edits:   []edit{{"fsm/task_leaveout.go", `(own.RunID == s.RunID || v.isGateOfUntouchedRun(s))`, `true`}},
 		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
 	},
 	{
 		name: "all-nodes-left-out", breaks: "a task succeeds although it ran on no node.",
-		promise: "a success means that the work was done (P14).",
+		promise: "a success means that the work was done.",
 		edits:   []edit{{"fsm/task_leaveout.go", `rt.Skipped < rt.Shards-1`, `true`}},
 		test:    "^TestATaskThatRanNowhereFails$", in: "./fsm",
 	},

@@ -17,9 +17,10 @@ var plannerMutants = []mutant{
 	forgetful("planner-reserves-once", "only the first overdue shard of a lane reserves room", "planner.go",
 		`q.schedule(w.lane.firstAfter(w.request.Line))`, ``),
 	{
-		name: "planner-trusts-old-leases", promise: "P5", breaks: "work is armed on a node whose lease has expired",
-		edits: []edit{{"scheduling/leader/placement/place.go", `fits > 0 && c.poll(best.node)`, `fits < 0`}},
-		test:  "^TestARoundAsksAboutFewNodes$", in: "./scheduling/leader/placement",
+		name: "planner-trusts-old-leases", promise: "due work leaves a dead machine within seconds.",
+		breaks: "work is armed on a node whose lease has expired",
+		edits:  []edit{{"scheduling/leader/placement/place.go", `fits > 0 && c.poll(best.node)`, `fits < 0`}},
+		test:   "^TestARoundAsksAboutFewNodes$", in: "./scheduling/leader/placement",
 	},
 }
 

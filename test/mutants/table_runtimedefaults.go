@@ -4,7 +4,7 @@ package main
 var runtimeDefaultMutants = []mutant{
 	{
 		name: "usual-duration-ignored", breaks: "a young task of a long job is killed after 30 s without contact.",
-		promise: "a task survives an outage that is shorter than its job's usual duration, up to two minutes (P16, rule 27).",
+		promise: "a task survives an outage that is shorter than its job's usual duration, up to two minutes (rule 27).",
 		edits:   []edit{{"fsm/shard_stopafter.go", `v.Stats(run.JobKey()).UsualDuration(v.Spec(run).ExpectedDuration)`, `v.Spec(run).ExpectedDuration`}},
 		test:    "^TestYoungTasksOfLongJobsSurviveAnOutage$", in: "./test/sim",
 	},

@@ -33,13 +33,13 @@ var startMutants = []mutant{
 	},
 	{
 		name: "not-before", breaks: "a start does not wait for its time.",
-		promise: "never early (P4).",
+		promise: "never early.",
 		edits:   []edit{{"scheduling/executor/reconcile.go", `due := run.StartFrom(s)`, `due := run.StartFrom(s) - 1e9`}},
 		test:    "^TestStartsAtItsInstantAndNotBefore$", in: "./scheduling/executor",
 	},
 	{
 		name: "deadline", breaks: "a start deadline is not looked at.",
-		promise: "never past its deadline (P4, rule 8).",
+		promise: "never past its deadline (rule 8).",
 		edits: []edit{
 			{"scheduling/executor/reconcile.go", `> run.StartDeadline`, `> run.StartDeadline.Add(model.Duration(time.Hour))`},
 			{"scheduling/executor/reconcile.go", `bounded := run.BoundsStart(s)`, `bounded := false`},

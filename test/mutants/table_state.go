@@ -4,25 +4,25 @@ package main
 var stateMutants = []mutant{
 	{
 		name: "readers-wait", breaks: "readers of the state wait while a large entry is committed.",
-		promise: "a slow entry costs no node its lease (P12).",
+		promise: "a slow entry costs no node its lease.",
 		edits:   []edit{{"fsm/store.go", `st.draft.EntryWrites() > smallCommit`, `false`}},
 		test:    "^TestReadersDoNotWaitForApply$", in: "./fsm",
 	},
 	{
 		name: "unbounded-entry", breaks: "a command does all its work in one entry, whatever its budget.",
-		promise: "no entry stalls a node (P12).",
+		promise: "no entry stalls a node.",
 		edits:   []edit{{"fsm/store_budget.go", `return !c.atomic && c.exhausted()`, `return false && c.exhausted()`}},
 		test:    "^TestApplyIsBounded$", in: "./fsm",
 	},
 	{
 		name: "backlog-abandoned", breaks: "no leader continues the work that an entry has postponed.",
-		promise: "nothing acknowledged is lost (P1).",
+		promise: "nothing acknowledged is lost.",
 		edits:   []edit{{"scheduling/leader/backlog.go", `; hasBacklog(v) {`, `; hasBacklog(v) && false {`}},
 		test:    "^TestNewLeaderContinuesTheBacklog$", in: "./test/sim",
 	},
 	{
 		name: "fire-dedupe", breaks: "a fire that was decided is decided again.",
-		promise: "one outcome a fire (P2).",
+		promise: "one outcome a fire.",
 		edits: []edit{
 			{"fsm/fire.go", ` || cur.Next != d.Instant || d.Instant <= cur.Decided`, ``},
 			{"fsm/fire.go", `!c.trimFirstTime(f, old)`, `old.Version != d.Version`},
@@ -60,7 +60,7 @@ var stateMutants = []mutant{
 	},
 	{
 		name: "live-snapshot", breaks: "a snapshot is written from the live store, not from the state at its index.",
-		promise: "replicas are identical (P6).",
+		promise: "replicas are identical.",
 		edits: []edit{
 			{"fsm/store_snapshot.go", `	view *View
 	base`, `	st   *state

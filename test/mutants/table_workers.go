@@ -85,7 +85,7 @@ var workerMutants = []mutant{
 	},
 	{
 		name: "worker-secret-after-loss", breaks: "a worker keeps receiving the secrets of an attempt that was taken from it.",
-		promise: "no secret outside the job that uses it (P9).",
+		promise: "no secret outside the job that uses it.",
 		edits:   []edit{{"fsm/nodestate/feed.go", `b.addShard(s, kindPastRun)`, "b.addShard(s, kindPastRun)\n			b.addHeld(s)"}},
 		test:    "^TestALostAttemptKeepsItsRowsButNotItsSecret$", in: "./fsm/nodestate",
 	},

@@ -11,7 +11,7 @@ import (
 )
 
 // TestNewLeaderContinuesTheBacklog kills the leader after the first of several entries that pass a success to its
-// followers (P12). Each follower gets the success.
+// followers. The backlog is split so that it stalls no node, and each follower must still get the success.
 //
 //rota:suite long
 func TestNewLeaderContinuesTheBacklog(t *testing.T) {

@@ -41,7 +41,8 @@ func TestClusterFires(t *testing.T) {
 	})
 }
 
-// TestLeaderCrashes: P2 and P5. The agent of the leader is killed again and
+// TestLeaderCrashes checks that every scheduled time has one outcome, and that a dead leader delays a fire by no more
+// than the election. The agent of the leader is killed again and
 // again; its supervisor lives on. No instant is lost or doubled, those on living
 // nodes start on time during the election, those of the dead node soon.
 func TestLeaderCrashes(t *testing.T) {

@@ -30,7 +30,7 @@ func (c *Cluster) armOnce(change func(*model.Task)) (*Node, time.Time) {
 	return holder, due
 }
 
-// TestDueWorkLeavesAFailedNode checks P5 for a node that fails a second before a run is due on it.
+// TestDueWorkLeavesAFailedNode checks that a run starts elsewhere within seconds if its node fails just before it is due.
 func TestDueWorkLeavesAFailedNode(t *testing.T) {
 	cutOff, powerOff := (*Cluster).isolate, func(_ *Cluster, n *Node) { n.LosePower(0) }
 	cases := map[string]struct {

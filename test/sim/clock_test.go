@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// TestWallClockSteps: P4. A wall clock that is stepped, the leader's included,
+// TestWallClockSteps checks that nothing starts early or late. A wall clock that is stepped, the leader's included,
 // moves no fire, and none happens twice.
 //
 //rota:suite long

@@ -36,7 +36,7 @@ func transitions(t *testing.T, zone string, start time.Time) []time.Time {
 	return list
 }
 
-// TestDaylightSaving: P2 around the changes of the clocks, for fixed and wildcard
+// TestDaylightSaving checks that every scheduled time has one outcome when the clocks change, for fixed and wildcard
 // schedules in six zones at once, with leaders killed at random. ROTA_SIM=long
 // takes 36 hours around every change of two years. Otherwise it takes one change of each zone, with
 // 36 hours for the first and six for the others. With -short, it takes 150 minutes around one change.

@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// TestDowntime: P2. The whole cluster is off for ninety seconds; each misfire
+// TestDowntime checks that every scheduled time has one outcome. The whole cluster is off for ninety seconds; each misfire
 // policy does what it says, and the ledger accounts for every instant.
 func TestDowntime(t *testing.T) {
 	every := func(name string, change func(*model.Schedule)) model.JobSpec {

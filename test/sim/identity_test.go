@@ -16,8 +16,8 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// TestWipedVoterIsNobody: P1. A write is on two servers only. One of them dies, and the other loses its Raft state.
-// That server must not help to elect the third, which lacks the write.
+// TestWipedVoterIsNobody checks that no acknowledged write is lost. A write is on two servers only. One of them dies, and
+// the other loses its Raft state. That server must not help to elect the third, which lacks the write.
 func TestWipedVoterIsNobody(t *testing.T) {
 	tests := map[string]struct {
 		damage  func(n, behind *Node)
@@ -109,8 +109,8 @@ func TestTheOnlyServerLosesItsState(t *testing.T) {
 	})
 }
 
-// TestEverybodyMoves: P7. All machines get new addresses at once, then two exchange theirs while
-// the third goes on.
+// TestEverybodyMoves checks that the cluster recovers by itself. All machines get new addresses at once, then two
+// exchange theirs while the third goes on.
 func TestEverybodyMoves(t *testing.T) {
 	if !addressesMove {
 		t.Skip("hashicorp/raft has a harmless data race when an address changes; the test runs without -race")

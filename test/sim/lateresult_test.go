@@ -38,7 +38,7 @@ func taking(d time.Duration) Options {
 	return Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: d} }}
 }
 
-// TestASuccessDuringACutIsNotRepeated checks P11.
+// TestASuccessDuringACutIsNotRepeated checks that work which is known to have succeeded does not run again.
 func TestASuccessDuringACutIsNotRepeated(t *testing.T) {
 	for _, policy := range []string{model.OnLossRestart, model.OnLossFail} {
 		for _, meanwhile := range []string{"nothing", "the agent crashes"} {

@@ -28,8 +28,8 @@ func manualJob(name string, change func(*model.Task)) model.JobSpec {
 	return model.JobSpec{Name: name, Tasks: []model.Task{task}}
 }
 
-// TestLostNode: P3. The node that runs a job is cut off. Its supervisor ends the
-// process by itself; only then does another begin, and once.
+// TestLostNode checks that a shard has at most one live attempt. The node that runs a job is cut off. Its supervisor
+// ends the process by itself; only then does another begin, and once.
 func TestLostNode(t *testing.T) {
 	cases := map[string]struct {
 		idempotent bool

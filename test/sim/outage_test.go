@@ -82,7 +82,7 @@ func wantAbout(t *testing.T, what string, got, want time.Duration) {
 	}
 }
 
-// TestOldTasksSurviveAnOutage checks P16 for tasks that are 15 s older than the outage is long.
+// TestOldTasksSurviveAnOutage checks that tasks keep running if they are 15 s older than the outage is long.
 func TestOldTasksSurviveAnOutage(t *testing.T) {
 	faults := map[string]func(*Cluster){
 		"all links down": (*Cluster).cutAllLinks,
@@ -116,7 +116,8 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 	}
 }
 
-// TestYoungTasksOfLongJobsSurviveAnOutage checks P16 for nine tasks that took five minutes last time, and are 10 s old.
+// TestYoungTasksOfLongJobsSurviveAnOutage checks that an outage kills none of nine tasks that are 10 s old and took five
+// minutes last time.
 //
 //rota:suite long
 func TestYoungTasksOfLongJobsSurviveAnOutage(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 )
 
 // TestSlowApplyCostsNoLease makes one large entry take minutes to apply, half of it before the commit and half during
-// it (P12). Running jobs are not killed, a fire that a node already holds and need not claim starts on time, and
+// it. Running jobs are not killed, a fire that a node already holds and need not claim starts on time, and
 // the leader stays.
 func TestSlowApplyCostsNoLease(t *testing.T) {
 	const stall = 2 * time.Minute // longer than stop_after, and than the wait for a lost node
