@@ -23,7 +23,7 @@ type BootstrapAction string
 
 const (
 	BootstrapWait  BootstrapAction = "wait"  // wait for more information about the other members
-	BootstrapFound BootstrapAction = "found" // call BootstrapCluster with the configuration
+	BootstrapFound BootstrapAction = "found" // create the cluster by calling Raft's BootstrapCluster
 	BootstrapJoin  BootstrapAction = "join"  // wait to be added by a leader
 )
 
@@ -35,7 +35,7 @@ type BootstrapInput struct {
 	SeedsTried bool     // every --join address has been tried once
 	Seeds      bool     // there are --join addresses
 	Refused    string   // why a --join address rejects this node, or empty
-	// MustJoin is [Config.MustJoin].
+	// MustJoin, if not empty, explains why this node may not create a cluster although its settings ask for that.
 	MustJoin string
 }
 
@@ -45,9 +45,9 @@ type BootstrapDecision struct {
 	Reason string
 	// Stuck means that the node will wait forever, unless other nodes join it or its settings change.
 	Stuck bool
-	// View is what the node must announce as its BootstrapView.
+	// View is a hash of the members that this node would create the cluster with. The node must announce it through gossip.
 	View string
-	// Configuration is the initial Raft configuration for BootstrapFound. All founders compute the same one.
+	// Configuration is the initial Raft configuration, set for BootstrapFound. All founding servers compute the same one.
 	Configuration raft.Configuration
 }
 
@@ -183,10 +183,10 @@ func votersOf(founders []Member) raft.Configuration {
 	return config
 }
 
-// RunBootstrap watches the member list until this node has Raft state, because it created the cluster or a leader
-// added it. It then announces that through gossip and returns nil. It returns early if ctx ends or found fails. found
-// is called at most once, with the configuration on which all founders agreed, and should call Raft's
-// BootstrapCluster. hasState is polled, and reports whether the node has Raft state. Call RunBootstrap only once.
+// RunBootstrap watches the member list until this node has Raft state, because it created the cluster or a leader added
+// it. It then announces that through gossip and returns nil. It returns early if ctx ends or the callback found fails.
+// That callback is called at most once, with the agreed configuration, and should call Raft's BootstrapCluster.
+// hasState is polled, and reports whether the node has Raft state. Call RunBootstrap only once.
 func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found func(raft.Configuration) error) error {
 	ticker := time.NewTicker(bootstrapPoll)
 	defer ticker.Stop()

@@ -9,11 +9,11 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// abandonAfter is how long a reconciler that is stopping waits for a change of the configuration.
+// abandonAfter is how long a stopping reconciler waits for a pending Raft configuration change before it gives up.
 const abandonAfter = 2 * time.Second
 
-// boundedRaft limits the wait for a change of the configuration once stopping is closed. Raft does not respond while
-// its disk hangs, and the agent must be able to stop nevertheless.
+// boundedRaft wraps Raft so that configuration changes stop blocking soon after the channel stopping is closed. Raft
+// does not respond while its disk hangs, but the agent must still be able to stop.
 type boundedRaft struct {
 	autopilot.Raft
 	stopping <-chan struct{}
@@ -35,8 +35,8 @@ func (b boundedRaft) RemoveServer(id raft.ServerID, index uint64, timeout time.D
 	return b.await(func() raft.IndexFuture { return b.Raft.RemoveServer(id, index, timeout) })
 }
 
-// await requests a change and returns a future that is complete. An abandoned change may still be committed, and its
-// goroutine ends when Raft responds.
+// await requests a configuration change, waits for it, and returns the finished future. If await gives up because of a
+// stop, the change may still be committed, and its goroutine ends when Raft responds.
 func (b boundedRaft) await(request func() raft.IndexFuture) raft.IndexFuture {
 	select {
 	case <-b.stopping: // autopilot may begin another round before it notices the stop

@@ -14,22 +14,22 @@ import (
 
 // Config configures a node's participation in gossip.
 type Config struct {
-	NodeID      string // UUID, from LoadIdentity
+	NodeID      string // the node's UUID, as returned by LoadIdentity
 	Name        string // the display name, unique in the cluster
-	Incarnation uint64 // from LoadIdentity
+	Incarnation uint64 // increases with each start; returned by LoadIdentity
 	BindAddr    string // an IP address; 0.0.0.0 and :: require AdvertiseAddr
 	BindPort    int    // 0 selects any free port
 	// AdvertiseAddr and AdvertisePort are the address that peers connect to. The default is the bound address.
 	AdvertiseAddr string
 	AdvertisePort int
 	Attributes    Attributes // HTTPAddr and RaftAddr are required
-	Join          []string   // see CheckJoin; the default port is BindPort; may include this node
-	// Servers returns the gossip addresses of the cluster's other servers, by their IDs. Those that gossip has not seen are
-	// contacted in addition to Join. It may be nil.
+	Join          []string   // addresses to join, may include this node; the default port is BindPort
+	// Servers returns the gossip addresses of the cluster's other servers, by ID. Servers that gossip has not seen yet are
+	// contacted in addition to the addresses in Join. Servers may be nil.
 	Servers func() map[string]string
 	// Resolver looks up the names in Join. If it is nil, the system's resolver is used.
 	Resolver dnsname.Resolver
-	// MustJoin explains why BootstrapExpect is 0 although the node's settings have another value. It is usually empty.
+	// MustJoin, if not empty, explains why BootstrapExpect was forced to 0 although the node's settings have another value.
 	MustJoin string
 	// Alone means that this node is the only server of its cluster.
 	Alone bool
@@ -39,9 +39,9 @@ type Config struct {
 	// Runs reports whether a node is known to be running at its last address. It must not block. If it is nil, a change
 	// of a node's address takes longer to be accepted.
 	Runs func(id string) bool
-	// LastHeard returns the last time at which a node was known to be running, or the zero time; it must not block or
-	// call back. It distinguishes a newcomer that ran beside the owner of its name from a replacement, which gossip
-	// alone cannot do within the time that it takes to notice a failure. It may be nil.
+	// LastHeard returns when a node was last known to be running, or the zero time. It shows whether a new node with the
+	// same name ran at the same time as that node or replaced it; gossip detects failures too slowly to tell. LastHeard
+	// may be nil, and must not block or call methods of Gossip.
 	LastHeard func(id string) time.Time
 	// Keys are the 32-byte encryption keys for gossip. The first encrypts, and all decrypt. nil disables encryption.
 	Keys [][]byte
@@ -59,11 +59,11 @@ type Config struct {
 // Timing holds the intervals and timeouts of gossip. Zero fields get defaults that suit a local network.
 type Timing struct {
 	ProbeInterval    time.Duration // one peer is probed each interval; default 1 s
-	ProbeTimeout     time.Duration // default 500 ms
-	SuspicionMult    int           // probe intervals until a silent member counts as failed, roughly; default 4
-	GossipInterval   time.Duration // default 200 ms
+	ProbeTimeout     time.Duration // how long to wait for the response to a probe; default 500 ms
+	SuspicionMult    int           // a silent member fails after about this many probe intervals; default 4
+	GossipInterval   time.Duration // time between rounds of gossip messages; default 200 ms
 	PushPullInterval time.Duration // time between full state exchanges with a random peer; default 10 s
-	TCPTimeout       time.Duration // default 3 s
+	TCPTimeout       time.Duration // timeout of a TCP exchange with a peer; default 3 s
 	JoinRetryMin     time.Duration // first wait after a failed join; default 500 ms
 	JoinRetryMax     time.Duration // longest wait after a failed join; default 15 s
 	RejoinInterval   time.Duration // time between attempts to contact lost members; default 5 s
@@ -133,8 +133,8 @@ func (c Config) validate() error {
 	return nil
 }
 
-// memberlist returns the configuration for memberlist. It uses the node's UUID as memberlist's node name, so that
-// memberlist keeps both of two nodes with the same display name, and this package resolves the conflict.
+// memberlist returns the configuration for the memberlist library. The node's UUID serves as its name there, so that
+// the library accepts two nodes with the same display name, and this package can resolve the conflict.
 func (c Config) memberlist() (*memberlist.Config, error) {
 	t := c.Timing
 	mc := memberlist.DefaultLANConfig()

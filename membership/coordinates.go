@@ -23,11 +23,11 @@ import (
 // three regions. The estimates are then inaccurate, but their order is still correct.
 
 const (
-	// coordinateVersion is the first byte of the payload. A new layout needs a new version. Nodes ignore unknown versions.
+	// coordinateVersion is the first byte of an encoded coordinate, and identifies its layout. Nodes ignore unknown versions.
 	coordinateVersion = 1
 	dimensions        = 8
-	// coordinateSize is the size of the payload: the version, the ping count (at most 255), the vector, the error, the
-	// adjustment and the height.
+	// coordinateSize is the size of an encoded coordinate: the version, the ping count (at most 255), the vector, the
+	// error, the adjustment and the height.
 	coordinateSize = coordinateHead + 8*(dimensions+3)
 	coordinateHead = 2
 	// farthest is the limit for each component of a coordinate, in seconds. No real network produces larger values.
@@ -35,9 +35,9 @@ const (
 	// settled is the number of pings after which a coordinate is considered reliable. Vivaldi's error estimate cannot
 	// decide that, because it is relative and stays high if one peer is a hundred times closer than another.
 	settled = 8
-	// maxCoordinates is the number of stored coordinates above which those of forgotten members are deleted.
+	// maxCoordinates is a soft limit on stored coordinates. Above it, nodes that left the member table are pruned.
 	maxCoordinates = 1024
-	// directSamples is the number of recent pings to a node that RoundTrip uses. It requires at least minDirectSamples.
+	// RoundTrip uses the last directSamples pings to a node. It returns 0 if there are fewer than minDirectSamples.
 	directSamples    = 5
 	minDirectSamples = 3
 )
@@ -57,8 +57,8 @@ type coordinates struct {
 	known map[string]place
 	// direct holds the latest round trips that this node has measured itself, the oldest first.
 	direct map[string][]time.Duration
-	// frozen holds the round-trip times from each failed or departed node to the others, as estimated when it went away.
-	// Later estimates would be wrong, because only the coordinates of live nodes keep moving.
+	// frozen holds, for each failed or departed node, the last estimates of its round-trip times to the other nodes. Later
+	// estimates would be wrong, because only the coordinates of live nodes keep being updated.
 	frozen map[string]map[string]time.Duration
 }
 
@@ -94,7 +94,7 @@ func (c *coordinates) AckPayload() []byte {
 func (c *coordinates) own() place { return place{c.client.GetCoordinate(), c.pings} }
 
 // NotifyPingComplete implements memberlist.PingDelegate. It ignores an implausible coordinate, which would otherwise
-// distort this node's own.
+// distort this node's own coordinate.
 func (c *coordinates) NotifyPingComplete(other *memberlist.Node, rtt time.Duration, payload []byte) {
 	said, err := decodeCoordinate(payload)
 	if err == nil {
@@ -158,7 +158,7 @@ func parts(p *coordinate.Coordinate) []*float64 {
 	return append(list, &p.Error, &p.Adjustment, &p.Height)
 }
 
-// gone freezes the round-trip estimates of a node that has stopped responding.
+// gone saves the current round-trip estimates of a node that has stopped responding, so that they no longer change.
 func (c *coordinates) gone(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -175,16 +175,16 @@ func (c *coordinates) gone(id string) {
 	c.frozen[id] = trips
 }
 
-// back unfreezes the estimates of a node that responds again.
+// back discards the saved round-trip estimates of a node that responds again, so that current estimates are used.
 func (c *coordinates) back(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.frozen, id)
 }
 
-// RoundTrip returns the shortest of the latest pings from this node to another, which is more exact than an estimate
-// by coordinates. The value of a node that no longer responds stays as it was. It is zero until there have been a few
-// pings; a ping that takes longer than Timing.ProbeTimeout does not count.
+// RoundTrip returns the shortest recent ping time from this node to another, which is more exact than an estimate from
+// coordinates. It returns zero until there have been a few pings, and keeps its last value for an unresponsive node.
+// Pings that take longer than Timing.ProbeTimeout do not count.
 func (g *Gossip) RoundTrip(id string) time.Duration {
 	c := g.coordinates
 	c.mu.Lock()
@@ -202,8 +202,8 @@ type Distances struct {
 	frozen map[string]map[string]time.Duration // the inner maps are immutable
 }
 
-// Distances returns the current estimates. Those of an unresponsive node keep their last values, so that callers can
-// still find the nodes that are close to it.
+// Distances returns the current round-trip estimates between all nodes. An unresponsive node keeps its last estimates,
+// so that callers can still find the nodes that are close to it.
 func (g *Gossip) Distances() Distances {
 	c := g.coordinates
 	c.mu.Lock()

@@ -11,24 +11,24 @@ import (
 
 const (
 	// clashLogInterval and maxClashes throttle the log lines about a copied data directory or a node of another cluster.
-	// Otherwise, each announcement of such a node would be logged.
+	// Without them, every gossip message from such a node would be logged.
 	clashLogInterval = time.Minute
 	maxClashes       = 128
 )
 
-// delegate receives memberlist's callbacks. memberlist holds its lock during them, so they must not block or call it.
+// delegate receives memberlist's callbacks. They run under memberlist's lock, so they must not block or call memberlist.
 type delegate struct {
 	table *table
 	log   *slog.Logger
 	id    string
-	// runs is Config.Runs.
+	// runs reports whether a node is known to be running at its last address. It may be nil.
 	runs func(id string) bool
 	// joined and gone, if not nil, are called when a node joins and when it fails or leaves.
 	joined, gone func(id string)
 
 	mu      sync.Mutex
 	said    meta   // the metadata that this node announces
-	encoded []byte // the encoded form of said
+	encoded []byte // the announced metadata in encoded form
 	clashes map[string]time.Time
 	moving  map[string]time.Time // when each node was first seen at two addresses
 
@@ -58,7 +58,7 @@ func (d *delegate) update(change func(*meta)) error {
 		return err
 	}
 	d.said, d.encoded = next, encoded
-	d.table.expel(next.Cluster, time.Now()) // before it joined a cluster, this node may have met members of others
+	d.table.expel(next.Cluster, time.Now()) // drop members of other clusters, accepted while this node had none
 	return nil
 }
 
@@ -113,7 +113,7 @@ func (d *delegate) NotifyLeave(n *memberlist.Node) {
 }
 
 // NotifyConflict implements memberlist.ConflictDelegate. It is called when one ID appears at two addresses. memberlist
-// keeps the first address until it has been dead for a while. If the node no longer runs there, and the new
+// keeps the old address until it has been dead for a while. If the node no longer runs at the old address, and the new
 // announcement is not from an older incarnation, the member table accepts the new address at once.
 func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 	m, known := d.table.get(other.Name)
@@ -135,11 +135,11 @@ func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 		"id", existing.Name, "known", existing.Address(), "other", other.Address())
 }
 
-// movingFor is how long a node may appear at two addresses before an error is logged. After a move, the new address
-// may be announced before the failure of the old one.
+// movingFor is how long a node may appear at two addresses before an error is logged. After a move, the new address may
+// be announced before gossip detects that the old address is dead.
 const movingFor = 10 * time.Second
 
-// lasts reports whether a node has appeared at two addresses for longer than a move can explain.
+// lasts reports whether a node has appeared at two addresses for at least movingFor, which is too long for a move.
 func (d *delegate) lasts(id string, now time.Time) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -8,13 +8,13 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// candidate is a server of the Raft configuration, as the leader sees it.
+// candidate is the leader's view of one server in the Raft configuration, used to decide which servers vote.
 type candidate struct {
 	id raft.ServerID
-	// region is empty if the server has none. All such servers count as one region.
+	// region is the server's region, or empty. All servers without a region count as being in the same one.
 	region string
 	rank   int
-	// settled means that the server has been healthy for settleFactor stabilization times of this leader's term.
+	// settled means that the server has been healthy for at least settleFactor × StabilizationTime under this leader.
 	settled bool
 }
 
@@ -22,13 +22,14 @@ func (c candidate) votes() bool { return c.rank != rankStandby && c.rank != rank
 
 // electorate decides which servers vote.
 //
-// The number of voters is odd, because an even number survives no more failures and needs one more acknowledgement:
-// five of five or more servers (or maxVoters), and three of three or four. Of two servers both vote, so that an
-// acknowledged write is on both disks, unless one of them is retiring. Fewer servers vote if only that lets the quorum survive the loss of any region.
+// The number of voters is odd, because an extra voter would need one more acknowledgement without tolerating another
+// failure. With five or more servers, five vote (or maxVoters); with three or four, three vote. With two, both vote
+// unless one is retiring, so that an acknowledged write is on both disks. Fewer servers vote if that is the only way
+// for the quorum to survive the loss of any region.
 //
 // A voter loses its vote only if a stable non-voter can take it, or if there are too many voters. A failure therefore
-// never reduces the number of voters. Votes move between healthy servers only if the move improves the arrangement,
-// so they never move back and forth.
+// never reduces the number of voters. Votes move between healthy servers only if the move improves their distribution
+// over regions, so they never move back and forth.
 type electorate struct {
 	maxVoters    int
 	leaderRegion string // the preferred region of the leader, or empty
@@ -36,8 +37,8 @@ type electorate struct {
 	retiring     raft.ServerID // a server that should give up its vote, or empty
 }
 
-// nextChanges returns the promotions that fill vacancies and at most one demotion. If neither is needed, it returns at
-// most one promotion that improves the arrangement; a later call then demotes the voter that has become redundant.
+// nextChanges returns the promotions that fill vacant votes, and at most one demotion. If neither is needed, it may
+// return one promotion that spreads the voters better over regions; a later call then demotes the surplus voter.
 func (e electorate) nextChanges() autopilot.RaftChanges {
 	var changes autopilot.RaftChanges
 	if server, retires := e.retiringFollower(); retires {
@@ -55,8 +56,8 @@ func (e electorate) nextChanges() autopilot.RaftChanges {
 			changes.Demotions = []raft.ServerID{server.id} // the voter with the lowest priority is demoted
 		}
 	}
-	// Autopilot demotes a failed voter before it promotes the successor. Of three voters that would leave two, and the
-	// quorum would be gone for good if one of them had just lost its disk. So the demotion waits for a later call.
+	// Postpone the demotion, because autopilot would apply it before the promotion. Three voters would briefly become two,
+	// and the quorum would be lost permanently if one of those two had just lost its disk.
 	if len(changes.Promotions) > 0 && len(e.where(candidate.votes)) <= 3 {
 		changes.Demotions = nil
 	}
@@ -66,7 +67,7 @@ func (e electorate) nextChanges() autopilot.RaftChanges {
 	return changes
 }
 
-// retiringFollower returns the retiring server if the only other server is the leader.
+// retiringFollower returns the server that should give up its vote, if it is the follower in a cluster of two servers.
 func (e electorate) retiringFollower() (candidate, bool) {
 	found := e.where(func(c candidate) bool { return c.id == e.retiring && c.rank != rankLeader })
 	if len(e.servers) != 2 || len(found) == 0 {
@@ -86,7 +87,7 @@ func (e electorate) size() int {
 		if !canSpread(e.servers, size) {
 			continue
 		}
-		// Working voters give up their votes only when the smaller arrangement is certain to be reached.
+		// Reduce the number of voters only if all are healthy, and long-healthy servers can fill the smaller set.
 		if len(e.where(candidate.votes)) >= full && (!e.calm() || !canSpread(e.settled(), size)) {
 			return full
 		}
@@ -95,7 +96,7 @@ func (e electorate) size() int {
 	return full
 }
 
-// calm reports whether all voters are healthy and the leader has led for a while.
+// calm reports whether all voters are healthy, and the leader has been stable for long enough to count as settled.
 func (e electorate) calm() bool {
 	return !slices.ContainsFunc(e.servers, func(c candidate) bool {
 		return c.rank == rankShakyVoter || c.rank == rankDeadVoter || c.rank == rankLeader && !c.settled
@@ -110,15 +111,15 @@ func (e electorate) settled() []candidate {
 	return e.where(func(c candidate) bool { return c.settled })
 }
 
-// order sorts the eligible servers by their priority for one of the size votes. Rank decides first. Within a rank, the
-// leader's preferred region gets one vote, and then the region with the fewest votes gets the next.
+// order sorts the eligible servers by their priority to become one of size voters. Servers are sorted by rank first.
+// Within a rank, the leader's preferred region gets one vote, and then the region with the fewest votes gets the next.
 func (e electorate) order(servers []candidate, size int) []candidate {
 	ordered := slices.DeleteFunc(slices.Clone(servers), func(c candidate) bool { return c.rank == rankUnfit })
 	votes, spreadable := map[string]int{}, canSpread(e.servers, size)
 	for next := range ordered {
 		rank := func(c candidate) int {
-			// As long as the quorum can survive one more failure, a dead voter keeps its vote if moving the vote would give one
-			// region a majority. The cluster then survives the loss of any region as soon as that voter returns.
+			// Prefer a dead voter to a standby whose vote would give one region a majority, provided that the quorum can still
+			// survive another failure. Once the dead voter returns, the cluster again survives the loss of any region.
 			if c.rank == rankStandby && spreadable && votes[c.region] >= minority(size) && next > size/2+1 {
 				return rankDeadVoter + 1
 			}
@@ -134,19 +135,19 @@ func (e electorate) order(servers []candidate, size int) []candidate {
 			return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(crowding(a), crowding(b)))
 		})
 		i := slices.Index(ordered, best)
-		copy(ordered[next+1:], ordered[next:i]) // keeps the order of the others, which breaks ties
+		copy(ordered[next+1:], ordered[next:i]) // shift instead of swapping, because the existing order breaks ties
 		ordered[next] = best
 		votes[best.region]++
 	}
 	return ordered
 }
 
-// improvement returns a settled non-voter whose promotion leads to a better arrangement, if there is one.
+// improvement returns a long-healthy non-voter whose promotion would spread the voters better over regions, or nil.
 func (e electorate) improvement(size int) []raft.ServerID {
 	spreadable := canSpread(e.where(func(c candidate) bool { return c.votes() || c.settled }), size)
 	defects := func(voters []candidate) (n int) {
 		votes := countByRegion(voters)
-		if spreadable { // otherwise no arrangement survives the loss of every single region
+		if spreadable { // count surplus votes per region only if they can be avoided
 			for _, count := range votes {
 				n += max(count-minority(size), 0)
 			}

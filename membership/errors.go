@@ -20,7 +20,7 @@ var (
 	// ErrBootstrapExpectMismatch means that live members have different values of --bootstrap-expect.
 	ErrBootstrapExpectMismatch = errors.New("members disagree on --bootstrap-expect")
 
-	// errVotersChanged means that autopilot has chosen a demotion from an outdated configuration.
+	// errVotersChanged means that autopilot decided on a demotion based on an outdated Raft configuration.
 	errVotersChanged = errors.New("another server has lost its vote since the demotion was decided")
 	// errNotInConfiguration means that autopilot tried to promote a server that was removed or has changed its address.
 	errNotInConfiguration = errors.New("the server is not in the raft configuration, or has another address there")

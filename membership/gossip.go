@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// leaveTimeout limits each of the two steps of Leave: announcing meta.Leaving, and memberlist's own leave message.
+// leaveTimeout limits each of the two broadcasts in Leave: the metadata update, and memberlist's own leave message.
 const leaveTimeout = 2500 * time.Millisecond
 
 // Gossip maintains this node's membership and its view of the other members. It is safe for concurrent use.
@@ -28,7 +28,7 @@ type Gossip struct {
 	coordinates *coordinates
 	list        *memberlist.Memberlist
 	keyring     *memberlist.Keyring
-	explained   map[string]string      // the last logged join error of each seed; used only by joinLoop
+	explained   map[string]string      // the last logged error for each join address; used only by joinLoop
 	refusal     atomic.Pointer[string] // why this node cannot join; nil or empty if no reason is known
 	sent        sentGossip
 	seeds       []string // the ip:port entries of the join list, except this node's
@@ -47,8 +47,8 @@ type Gossip struct {
 	down bool
 
 	joinMu   sync.Mutex
-	answered bool // a join round has run with a DNS response for every name
-	tried    bool // every seed has been tried once
+	answered bool // a join round has run after DNS responded for every name
+	tried    bool // every join address has been tried once
 	joined   bool // the last join round found another member
 }
 
@@ -195,8 +195,8 @@ func (g *Gossip) UpdateMeta(ctx context.Context, change func(*Attributes)) error
 	return g.announce(func(said *meta) { change(&said.Attributes) }, time.Nanosecond)
 }
 
-// announce changes this node's metadata and waits at most wait for the broadcast. A timeout is not an error, because
-// the broadcast stays queued, and the periodic full state exchange also carries the metadata.
+// announce changes this node's metadata, and waits up to the given duration for the broadcast. A timeout is not an
+// error, because the broadcast stays queued, and the periodic full state exchange also carries the metadata.
 func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 	if err := g.local.update(change); err != nil {
 		return err

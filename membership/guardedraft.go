@@ -7,8 +7,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// configLock is held from reading the Raft configuration until the change that depends on it has ended. Raft's own
-// check of the previous index cannot be used, because GetConfiguration always reports the index 0.
+// configLock is held from reading the Raft configuration until the resulting change has finished. Raft's prevIndex
+// argument cannot detect concurrent changes instead, because GetConfiguration always reports the index 0.
 //
 // It is a channel, because a wait for a sync.Mutex would stop the virtual clock of the simulator.
 type configLock chan struct{}
@@ -18,12 +18,12 @@ func newConfigLock() configLock { return make(configLock, 1) }
 func (l configLock) lock()   { l <- struct{}{} }
 func (l configLock) unlock() { <-l }
 
-// guardedRaft is the Raft that autopilot changes. Autopilot decides from a state that may be some seconds old, so each
-// of its changes is checked against the current configuration.
+// guardedRaft wraps the Raft instance that autopilot uses. Autopilot decides from a state that may be some seconds old,
+// so guardedRaft checks each of its changes against the current configuration.
 type guardedRaft struct {
 	boundedRaft
 	config configLock
-	// counted returns the voters of the state from which autopilot made its latest decision.
+	// counted returns the servers that autopilot believed to be voters when it made its latest decision.
 	counted func() []raft.ServerID
 }
 
@@ -37,8 +37,8 @@ func (g guardedRaft) AddVoter(id raft.ServerID, addr raft.ServerAddress, index u
 	})
 }
 
-// DemoteVoter demotes a server, unless another voter has lost its vote since autopilot counted it. The demotion would
-// then leave too few voters, and a cluster with two voters loses its quorum for good if one of them loses its disk.
+// DemoteVoter demotes a server, unless another voter has lost its vote since autopilot's decision. Too few voters would
+// remain in that case, and a cluster with two voters permanently loses its quorum if one of them loses its disk.
 func (g guardedRaft) DemoteVoter(id raft.ServerID, index uint64, timeout time.Duration) raft.IndexFuture {
 	return g.change(func(servers []raft.Server) raft.IndexFuture {
 		for _, voter := range g.counted() {
@@ -61,7 +61,7 @@ func (g guardedRaft) change(request func([]raft.Server) raft.IndexFuture) raft.I
 	return request(config.Configuration().Servers)
 }
 
-// failedFuture is a change that was refused.
+// failedFuture is a raft.IndexFuture for a configuration change that has already failed with err.
 type failedFuture struct{ err error }
 
 func (f failedFuture) Error() error  { return f.err }

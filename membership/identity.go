@@ -19,11 +19,11 @@ const (
 	nodeIDFile      = "node-id"
 	incarnationFile = "incarnation"
 	clusterFile     = "cluster-id"
-	// formerClusterFile holds the cluster ID of a discarded identity, until the new identity has joined a cluster.
+	// formerClusterFile keeps the previous cluster ID after ForgetIdentity, until the node has joined a cluster again.
 	formerClusterFile = "former-cluster-id"
 )
 
-// Identity identifies a node and the current start of its agent.
+// Identity identifies a node, its cluster and the current run of its agent.
 type Identity struct {
 	ID          string // a UUID, generated once for each data directory
 	Incarnation uint64 // grows by at least one with every start
@@ -115,8 +115,8 @@ func ForgetIdentity(dir string) (had bool, err error) {
 	return err == nil, nil
 }
 
-// FormerCluster returns the cluster of the identity that ForgetIdentity has given up, or "" if the node has joined a
-// cluster since. It also returns the path of that record.
+// FormerCluster returns the cluster that the node belonged to before ForgetIdentity, or "" if the node has joined a
+// cluster since. It also returns the path of the file that stores this ID.
 func FormerCluster(dir string) (cluster, path string, err error) {
 	cluster, _, err = readIfPresent(dir, formerClusterFile)
 	return cluster, filepath.Join(dir, formerClusterFile), err

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// maxRejoinFailed is the number of failed members, and of unseen servers, that one round contacts.
+// maxRejoinFailed limits how many failed members one join round contacts. The same limit applies to servers not yet seen.
 const maxRejoinFailed = 3
 
 // joinLoop tries to join, with exponential backoff, until it reaches another member. After that, it periodically
@@ -55,9 +55,9 @@ func jitter(d time.Duration) time.Duration {
 	return d/2 + rand.N(d/2+1)
 }
 
-// joinRound contacts the seeds that are not live members. It also contacts a few failed members and unseen servers,
-// because all seeds may be down or on the same side of a partition. It reports whether the node has company, which
-// means that it has found another member or has no other node to join.
+// joinRound contacts the join addresses (seeds) that are not live members. It also contacts a few failed members and
+// unseen servers, because all seeds may be down or on the same side of a partition. It returns true if the node has
+// found another member or has no other node to join.
 func (g *Gossip) joinRound() bool {
 	members := g.Members()
 	live := make(map[string]bool)
@@ -96,7 +96,7 @@ func (g *Gossip) joinRound() bool {
 	return company
 }
 
-// unseenServers returns the addresses of the cluster's servers that are not members.
+// unseenServers returns the gossip addresses of the cluster's servers that gossip has not seen yet.
 func (g *Gossip) unseenServers() (addrs []string) {
 	if g.cfg.Servers == nil {
 		return nil
@@ -119,8 +119,8 @@ func (g *Gossip) contactSome(addrs []string) (reached bool) {
 	return reached
 }
 
-// contactNamed contacts the seeds from DNS in random order until the node has found a member, and then only a few
-// more, because a name may have many stale records. It returns the new value of company and a few seeds that failed.
+// contactNamed contacts the join addresses from DNS in random order. Once a member is found, it tries only a few more,
+// because a name may have many stale records. It returns whether a member is known now, and a few addresses that failed.
 func (g *Gossip) contactNamed(named []string, live map[string]bool, company bool) (bool, []string) {
 	var refused []string
 	more := maxRejoinFailed
@@ -163,8 +163,8 @@ func (g *Gossip) contact(addr string) bool {
 	return true
 }
 
-// setJoined records the result of a join round. A name that DNS has not resolved yet counts as not tried. setJoined
-// reports whether this was the first round with a DNS response for every name, or the first that tried every seed.
+// setJoined records the result of a join round. It returns true for the first round after DNS responded for every name,
+// and for the first round that tried every join address. A name that is still unresolved counts as not tried.
 func (g *Gossip) setJoined(company bool, seeds []string) (first bool) {
 	answered, tried := g.names.answered(), g.names.complete()
 	g.joinMu.Lock()
@@ -179,7 +179,7 @@ func (g *Gossip) setJoined(company bool, seeds []string) (first bool) {
 	return first
 }
 
-// seedsTried reports whether every seed has been tried once.
+// seedsTried reports whether every address in the join list has been tried once.
 func (g *Gossip) seedsTried() bool {
 	g.joinMu.Lock()
 	defer g.joinMu.Unlock()

@@ -22,16 +22,16 @@ const (
 // Attributes are the properties that a node announces through gossip. Labels are in the replicated state instead,
 // because gossip metadata is small. The JSON key "l" was formerly used for labels.
 type Attributes struct {
-	HTTPAddr        string `json:"h,omitempty"` // ip:port that peers dial
-	RaftAddr        string `json:"r,omitempty"` // ip:port that peers dial
+	HTTPAddr        string `json:"h,omitempty"` // the ip:port of the node's HTTP API
+	RaftAddr        string `json:"r,omitempty"` // the ip:port of the node's Raft listener
 	Region          string `json:"g,omitempty"`
 	Zone            string `json:"z,omitempty"`
 	Capacity        int    `json:"c,omitempty"`
-	Version         string `json:"v,omitempty"` // release of the binary
+	Version         string `json:"v,omitempty"` // the version of rota that the node runs
 	FormatVersion   int    `json:"f,omitempty"` // the highest log format that the node supports
-	BootstrapExpect int    `json:"e,omitempty"` // 0 if the node never creates a cluster
+	BootstrapExpect int    `json:"e,omitempty"` // the value of --bootstrap-expect; 0 if the node only joins
 	Bootstrapped    bool   `json:"b,omitempty"` // the node has Raft state
-	BootstrapView   string `json:"w,omitempty"` // see DecideBootstrap
+	BootstrapView   string `json:"w,omitempty"` // hash of the members it would create a cluster with
 	// Cluster is the UUID of the node's cluster, or empty if it has none yet. Nodes ignore the members of other clusters.
 	Cluster string `json:"-"`
 }
@@ -45,11 +45,10 @@ type Member struct {
 	Attributes
 	Status Status
 	Since  time.Time // when this node noticed the current status, by the local clock
-	Seen   time.Time // the earlier of Noticed and the start time that the member announced
+	Seen   time.Time // when the member first appeared: the earlier of Noticed and its announced start time
 	// Noticed is when this node first heard of the member, by its own clock.
 	Noticed time.Time
-	// LastHeard is set for a member that is not alive. It is the last time at which this node knew it to be running,
-	// or the zero time if that is unknown.
+	// LastHeard is when a failed or departed member was last known to be running, or the zero time if that is unknown.
 	LastHeard time.Time
 }
 
@@ -64,9 +63,9 @@ func sameRaft(a, b Member) bool { return a.RaftAddr != "" && a.RaftAddr == b.Raf
 // alive for longer, the newer member is a duplicate and not a replacement.
 const coexistence = 15 * time.Second
 
-// succeeds reports whether the live member heir replaces the member gone. That is so if heir has its Raft address, or
-// has its name and either has its gossip address or appeared after it went away. A member that ran at the same time as
-// the owner of its name does not get the name just because the owner reboots.
+// succeeds reports whether a live member (heir) replaces a failed or departed one (gone). It does if it has the same
+// Raft address. With only the same name, it must have the same gossip address or have appeared after the old member
+// went away. So a duplicate that was already running cannot take the name while its owner reboots.
 func succeeds(heir, gone Member) bool {
 	switch {
 	case !samePlace(heir, gone):
@@ -78,7 +77,7 @@ func succeeds(heir, gone Member) bool {
 	return !ranTogether && cameAfter(heir, gone.Since)
 }
 
-// cameAfter reports whether heir appeared after the time gone, allowing for the delay in detecting a failure.
+// cameAfter reports whether a member first appeared after the given time, with a tolerance for slow failure detection.
 func cameAfter(heir Member, gone time.Time) bool { return heir.Seen.Add(coexistence).After(gone) }
 
 func sortMembers(members []Member) {
@@ -108,8 +107,8 @@ type Conflict struct {
 	Members []Member // sorted by ID
 }
 
-// conflicts returns the name conflicts among members, which must be sorted. Two live members at the same gossip address do
-// not conflict. Only one process can hold the address, so the other identity is dead but not yet detected as failed.
+// conflicts returns the name conflicts in a sorted member list. Two live members at the same gossip address do not
+// conflict: only one process can hold the address, so one of them is dead but not yet detected as failed.
 func conflicts(members []Member) []Conflict {
 	var found []Conflict
 	byName := make(map[string][]Member)

@@ -49,10 +49,10 @@ func (m meta) encode() ([]byte, error) {
 
 // CheckRoom assumes these maximum values for the metadata fields that change during a node's lifetime.
 const (
-	mostStarts    = 9_999_999_999 // the maximum for both Incarnation and Started
+	mostStarts    = 9_999_999_999 // the assumed maximum of both meta.Incarnation and meta.Started
 	longestFormat = 999
 	longestView   = 16
-	// longestVersion exceeds the length of a Go pseudo-version, which a build between two releases has.
+	// longestVersion is the assumed maximum length of a version string. It leaves room for a Go pseudo-version.
 	longestVersion = 48
 )
 

@@ -22,7 +22,7 @@ type names struct {
 	all      []*lookup
 	first    time.Time     // the time of the first lookup
 	latest   time.Time     // the time of the latest lookup
-	interval time.Duration // the time from the latest lookup to the next, if no member is missing
+	interval time.Duration // the delay until the next lookup, if no member has failed
 	answers  chan answer   // receives the results of lookups; nil if there are no names
 	resolver dnsname.Resolver
 	log      *slog.Logger
@@ -61,16 +61,16 @@ func newNames(list []joinName, resolver dnsname.Resolver, logger *slog.Logger) n
 	return n
 }
 
-// namesDue reports whether this round should resolve the names. While the node sees no other member, every round does.
-// Otherwise, lookups are about NamesInterval apart, to limit the load on DNS. After a member fails, which may mean
-// that it has moved, the next round resolves the names, and the delay then doubles up to that interval. The same
-// backoff applies after the start of a node that is not in a cluster yet.
+// namesDue reports whether this join round should resolve the DNS names. While the node sees no other member, every
+// round does. Otherwise, lookups are about NamesInterval apart, to limit the load on DNS. A failed member may have
+// moved, so a failure triggers a lookup in the next round, and the delay then doubles back up to NamesInterval. A node
+// that is not in a cluster yet backs off in the same way after it starts.
 func (g *Gossip) namesDue(now time.Time) bool {
 	if len(g.names.all) == 0 {
 		return false
 	}
 	company := false
-	var missing time.Time // when the most recent member went missing
+	var missing time.Time // when the most recent failure of a member was noticed
 	if g.Outside() != "" {
 		missing = g.names.first
 	}
@@ -167,8 +167,8 @@ func (n *names) take(a answer) (news bool) {
 	return news
 }
 
-// withEarlier adds the previous addresses of a name to a partial result, up to dnsname.MaxAnswers. They may belong to
-// the hosts whose lookup failed.
+// withEarlier adds a name's previous addresses to a partial DNS result, up to dnsname.MaxAnswers in total. The previous
+// addresses may belong to the hosts whose lookup has just failed.
 func withEarlier(addrs, earlier []netip.AddrPort) []netip.AddrPort {
 	for _, addr := range earlier {
 		if len(addrs) < dnsname.MaxAnswers && !slices.Contains(addrs, addr) {
@@ -214,8 +214,8 @@ func (n *names) trouble() string {
 	return ""
 }
 
-// namedSeeds returns the resolved addresses as ip:port, except this node's address and those already in g.seeds.
-// nobody is true if there are no names, or if every name resolves only to this node.
+// namedSeeds returns the join addresses from DNS as ip:port, except this node's address and duplicates of g.seeds. The
+// result nobody is true if there are no names, or if every name resolves only to this node.
 func (g *Gossip) namedSeeds() (seeds []string, nobody bool) {
 	nobody = true
 	for _, l := range g.names.all {

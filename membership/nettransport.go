@@ -18,7 +18,7 @@ type netTransport struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 	sent   *sentGossip
-	// prober serves the incoming connections that are probes. If it is nil, memberlist gets all connections.
+	// prober serves incoming TLS connections, which ask why a join fails. If it is nil, memberlist gets all connections.
 	prober  Prober
 	streams chan net.Conn
 	workers sync.WaitGroup
@@ -70,7 +70,7 @@ func (t *netTransport) DialTimeout(addr string, timeout time.Duration) (net.Conn
 	return &boundConn{Conn: conn, release: release}, nil
 }
 
-// boundConn is closed when its transport's context ends.
+// boundConn is a connection that is closed automatically when its transport's context ends.
 type boundConn struct {
 	net.Conn
 	release func() bool

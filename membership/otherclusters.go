@@ -15,10 +15,10 @@ import (
 // added each other's nodes would compete for them, and one cluster's log would be lost. It is safe for concurrent use.
 type strangers struct {
 	mu sync.Mutex
-	at map[string]Member // by gossip address
+	at map[string]Member // keyed by gossip address
 }
 
-// maxStrangers limits the number of recorded nodes. When the limit is reached, all are forgotten.
+// maxStrangers limits how many nodes of other clusters are remembered. At the limit, all of them are forgotten.
 const maxStrangers = 128
 
 // note remembers a node of another cluster.
@@ -38,7 +38,7 @@ func (s *strangers) forget(addr string) {
 	delete(s.at, addr)
 }
 
-// among returns the strangers at the given addresses.
+// among returns the recorded nodes of other clusters that have one of the given gossip addresses.
 func (s *strangers) among(addrs []string) []Member {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -66,7 +66,7 @@ func (d *delegate) refuseStranger(n *memberlist.Node) error {
 	if !areStrangers(own.Cluster, said.Cluster) {
 		return nil
 	}
-	if m, ok := d.table.get(n.Name); ok && m.Status == StatusAlive { // it was accepted before it joined that cluster
+	if m, ok := d.table.get(n.Name); ok && m.Status == StatusAlive { // it has joined the other cluster since it was accepted
 		d.table.gone(n.Name, time.Now())
 	}
 	m := Member{ID: n.Name, Name: said.Name, Addr: n.Address(), Attributes: said.Attributes}
@@ -90,15 +90,15 @@ func (d *delegate) NotifyMerge(peers []*memberlist.Node) error {
 	var refusal error
 	for _, n := range peers {
 		if n.State == memberlist.StateAlive {
-			refusal = cmp.Or(refusal, d.refuseStranger(n)) // continue, so that every foreign node is recorded
+			refusal = cmp.Or(refusal, d.refuseStranger(n)) // do not stop, so that all nodes of other clusters are recorded
 		}
 	}
 	return refusal
 }
 
-// misplaced returns ErrOtherCluster if this node is the only server of its cluster and its seeds belong to another
-// cluster. It is called after all seeds known from DNS have been tried, and again if DNS later returns the rest. If
-// the node's cluster has other servers, there is no error: they may be down, with their addresses reassigned.
+// misplaced returns ErrOtherCluster if this node is its cluster's only server and a join address belongs to another
+// cluster. It is called once all known join addresses have been tried, and again if DNS later returns more. If the
+// cluster has other servers, there is no error, because they may be down and their addresses reassigned.
 func (g *Gossip) misplaced(seeds []string) error {
 	foreign := g.local.strangers.among(seeds)
 	if len(foreign) == 0 || !g.cfg.Alone {

@@ -27,8 +27,8 @@ type change struct {
 type planInput struct {
 	local   raft.ServerID
 	servers []raft.Server
-	members []Member // sorted
-	// unseen holds, for each server that is unknown to gossip, the time at which this was first noticed.
+	members []Member // sorted by name, then by ID
+	// unseen maps each server that gossip does not know to the time at which the leader first noticed that.
 	unseen          map[raft.ServerID]time.Time
 	now             time.Time
 	removeDeadAfter time.Duration
@@ -39,7 +39,7 @@ type planInput struct {
 	minFormat int
 	// nameOf returns the name of a server that is unknown to gossip. It may be nil.
 	nameOf func(raft.ServerID) string
-	// silence returns for how long a server is known not to have responded to Raft.
+	// silence returns how long a server has certainly gone without responding to Raft requests.
 	silence func(raft.ServerID) time.Duration
 }
 
@@ -114,8 +114,8 @@ func (in planInput) goneForGood(s raft.Server) (reason string, gone bool) {
 	return "", false
 }
 
-// hasNewHeir reports whether a node outside the Raft configuration has replaced a member. An existing server that has
-// moved to the member's address does not count, because the member may return at another address.
+// hasNewHeir reports whether a live node that is not yet in the Raft configuration replaces the given member. An existing
+// server that has moved to the member's address does not count, because the member may return at another address.
 func (in planInput) hasNewHeir(gone Member) bool {
 	return slices.ContainsFunc(in.members, func(m Member) bool {
 		return m.Status == StatusAlive && !in.configured(m.ID) && succeeds(m, gone)
@@ -126,8 +126,8 @@ func (in planInput) hasNewHeir(gone Member) bool {
 // just started learns of all live members within this time.
 const introduced = 5 * time.Second
 
-// successorOfUnseen returns the ID of a new member that has the name of s, where s is unknown to gossip because it
-// went away before this node started.
+// successorOfUnseen returns the ID of a new member that has taken the name of server s. It applies only if gossip has
+// never seen s, which means that s went away before this node started.
 func (in planInput) successorOfUnseen(s raft.Server) (id string, ok bool) {
 	since, unseen := in.unseen[s.ID]
 	if _, known := in.member(s.ID); known || !unseen || in.now.Sub(since) < introduced {
@@ -157,10 +157,10 @@ func (in planInput) longDead(s raft.Server) (reason string, dead bool) {
 	return fmt.Sprintf("dead for %s", away.Round(time.Second)), away >= in.removeDeadAfter && !in.responds(s.ID)
 }
 
-// silentAfter is how long a server must not have responded to Raft before it may be removed as failed.
+// silentAfter is how long a server must go without responding to Raft before it may be removed as failed.
 const silentAfter = 2 * time.Second
 
-// responds reports whether a server responds to Raft. Such a server is alive, even if gossip has lost it.
+// responds reports whether a server responds to Raft. Such a server is alive, even if gossip considers it failed.
 func (in planInput) responds(id raft.ServerID) bool { return in.silence(id) < silentAfter }
 
 // spare reports whether a dead server can be removed without leaving fewer than minVoters voters. Below that number, a
@@ -169,7 +169,7 @@ func (in planInput) spare(s raft.Server) bool {
 	return s.Suffrage == raft.Nonvoter || in.voters(nil) > in.minVoters
 }
 
-// hasHeir reports whether a live member with the name of s is waiting to be added.
+// hasHeir reports whether a live member with the same name as server s is waiting to be added to the configuration.
 func (in planInput) hasHeir(s raft.Server) bool {
 	name := in.name(s.ID)
 	return name != "" && slices.ContainsFunc(in.members, func(m Member) bool {
@@ -234,14 +234,14 @@ func (in planInput) move(s raft.Server) (change, bool) {
 	return change{kind: changeAddress, server: s, reason: reason}, true
 }
 
-// moved returns the member for s, and reports whether it is alive and announces a different Raft address.
+// moved returns the gossip member of server s, and reports whether it is alive and announces a different Raft address.
 func (in planInput) moved(s raft.Server) (Member, bool) {
 	m, known := in.member(s.ID)
 	return m, known && m.Status == StatusAlive && m.RaftAddr != "" && raft.ServerAddress(m.RaftAddr) != s.Address
 }
 
-// makeWay handles servers that have swapped addresses, since the configuration cannot contain an address twice. It
-// temporarily assigns one server its HTTP address. That is harmless, because connections look up a server's address by ID.
+// makeWay handles servers that have swapped Raft addresses, since the configuration cannot contain an address twice. It
+// temporarily lists s under its HTTP address. That is harmless, because connections look up a server's address by ID.
 func (in planInput) makeWay(s raft.Server) (change, bool) {
 	m, moved := in.moved(s)
 	if !moved {

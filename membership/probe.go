@@ -14,21 +14,21 @@ type Prober interface {
 	// Ask returns an error that explains why the node at the gossip address addr rejects this node, and what to do. It
 	// returns nil if the reason is unknown.
 	Ask(ctx context.Context, addr string) error
-	// Answer serves a connection that another node's Ask has opened. The caller closes the connection.
+	// Answer serves a connection that another node has opened in its Ask method. The caller closes the connection.
 	Answer(conn net.Conn)
 }
 
 const (
-	// probeByte is the first byte of a TLS connection, which Ask uses. memberlist's connections never begin with it.
+	// probeByte is the first byte of a TLS connection, and thus of a probe. memberlist's connections never begin with it.
 	probeByte = 0x16
-	// maxExplained limits the size of Gossip.explained. When the limit is reached, the map is cleared.
+	// maxExplained limits how many join addresses have their last logged error remembered. At the limit, all are forgotten.
 	maxExplained = 128
 	// probeTimeout limits the duration of a probe, and the wait for the first byte of a connection.
 	probeTimeout = 3 * time.Second
 )
 
-// explain probes the seeds that this node failed to join, and logs each seed's reason when it changes. It returns the
-// first reason, because fixing that one usually also fixes the others.
+// explain probes the join addresses that failed, and logs the reason for each address whenever it changes. It returns
+// the first reason, because fixing that one usually also fixes the others.
 func (g *Gossip) explain(seeds []string) (first string) {
 	if g.cfg.Prober == nil {
 		return ""

@@ -9,8 +9,8 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// settleFactor is the number of stabilization times for which the leader and a server must have been healthy before a
-// vote or the leadership is moved to that server from a healthy one.
+// settleFactor times StabilizationTime is how long both the leader and a server must have been healthy before that
+// server may take over a vote or the leadership from a healthy server.
 const settleFactor = 3
 
 // promoter tells autopilot which servers should vote; [electorate] has the rules.
@@ -19,8 +19,8 @@ type promoter struct {
 	maxVoters    int
 	regionOf     func(raft.ServerID) string
 	leaderRegion func() string
-	retiring     func() raft.ServerID // may be nil
-	// counted holds the voters that the latest decision assumed. Autopilot decides and acts in one goroutine.
+	retiring     func() raft.ServerID // returns the server that should give up its vote; may be nil
+	// counted lists the voters at the time of autopilot's latest decision. Only autopilot's goroutine accesses it.
 	counted []raft.ServerID
 }
 

@@ -22,7 +22,7 @@ const (
 	// changeTimeout limits the wait for Raft to accept a change. An accepted change has no timeout: it ends when it is
 	// committed or the leadership is lost.
 	changeTimeout = 5 * time.Second
-	// maxChanges bounds the steps of one pass; the next pass does the rest.
+	// maxChanges limits the configuration changes in one reconciliation pass. The next pass makes the remaining ones.
 	maxChanges = 64
 )
 
@@ -37,7 +37,7 @@ type StatsFetcher func(ctx context.Context, servers map[raft.ServerID]*autopilot
 
 // ReconcilerConfig configures a Reconciler. Numbers and durations that are zero get their defaults.
 type ReconcilerConfig struct {
-	Raft    autopilot.Raft // a *raft.Raft
+	Raft    autopilot.Raft // a *raft.Raft in production
 	LocalID raft.ServerID
 	Members MemberSource
 	Stats   StatsFetcher
@@ -51,10 +51,10 @@ type ReconcilerConfig struct {
 	Gone func(id raft.ServerID) bool
 	// NameOf returns the last known name of a server that gossip has not seen since this node started, or "". It may be nil.
 	NameOf func(id raft.ServerID) string
-	// RegionOf is like NameOf, for the server's region.
+	// RegionOf returns the last known region of a server that gossip has not seen since this node started. It may be nil.
 	RegionOf func(id raft.ServerID) string
-	// LastResponse returns when a server last responded to this leader's Raft, or the zero time. A server that responds
-	// is not removed as dead. It may be nil.
+	// LastResponse returns when a server last responded to a Raft request from this leader, or the zero time. A server
+	// that responds is not removed as dead. It may be nil.
 	LastResponse func(id raft.ServerID) time.Time
 	// LeaderRegion returns the preferred region of the leader, in which a voter is kept if possible. nil or an empty
 	// result means that there is no preference.
@@ -64,12 +64,12 @@ type ReconcilerConfig struct {
 	// MinFormat returns the cluster's log format. A member that does not support that format is not added. It may be nil.
 	MinFormat func() int
 
-	MaxVoters            int           // default 5
+	MaxVoters            int           // the maximum number of voters; default 5
 	MinVoters            int           // dead voters are kept if fewer voters would remain; default 3
 	StabilizationTime    time.Duration // time until a healthy server gains a vote or a dead one loses it; default 10 s
 	LastContactThreshold time.Duration // a server without leader contact for longer is unhealthy; default 2 s
 	MaxTrailingLogs      uint64        // a server that lags by more log entries is unhealthy; default 1000
-	Interval             time.Duration // time between passes; default 2 s
+	Interval             time.Duration // time between reconciliation passes; default 2 s
 }
 
 func (c ReconcilerConfig) withDefaults() ReconcilerConfig {
@@ -109,15 +109,15 @@ func setDefault[T comparable](field *T, value T) {
 type Reconciler struct {
 	cfg    ReconcilerConfig
 	log    *slog.Logger
-	config configLock                  // shared with autopilot
-	unseen map[raft.ServerID]time.Time // see planInput.unseen; used only by Run
-	heldUp map[string]bool             // new members whose wait for a name has been logged; used only by Run
+	config configLock                  // serializes configuration changes with autopilot
+	unseen map[raft.ServerID]time.Time // since when gossip has not known each server; used only by Run
+	heldUp map[string]bool             // new members already logged as waiting for a name; used only by Run
 	began  time.Time                   // when Run was called
 	// state is autopilot's latest view of the servers, or nil unless Run is running.
 	state atomic.Pointer[autopilot.State]
 }
 
-// NewReconciler returns a reconciler that does nothing until Run.
+// NewReconciler returns a reconciler, which does nothing until Run is called.
 func NewReconciler(cfg ReconcilerConfig) (*Reconciler, error) {
 	if cfg.Raft == nil || cfg.LocalID == "" || cfg.Members == nil || cfg.Stats == nil || cfg.Logger == nil {
 		return nil, fmt.Errorf("%w: the reconciler needs Raft, LocalID, Members, Stats and Logger", ErrInvalidConfig)
@@ -129,9 +129,9 @@ func NewReconciler(cfg ReconcilerConfig) (*Reconciler, error) {
 	return &Reconciler{cfg: cfg, log: cfg.Logger, config: newConfigLock()}, nil
 }
 
-// Run reconciles until ctx ends, and then returns nil. End ctx when leadership is lost. Run leaves nothing running,
-// except for a change to which Raft has not responded two seconds later. Calls must not overlap, but a later leadership
-// may call Run again.
+// Run reconciles until ctx ends, and then returns nil. Cancel ctx when leadership is lost. Run then waits up to two
+// seconds for a pending configuration change, and leaves nothing else running. Calls must not overlap, but Run may be
+// called again when the node regains the leadership.
 func (r *Reconciler) Run(ctx context.Context) error {
 	r.unseen, r.began = make(map[raft.ServerID]time.Time), time.Now()
 	pilot := r.newAutopilot(ctx)
@@ -196,8 +196,8 @@ func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 	return nil
 }
 
-// silence returns for how long a server has not responded to Raft. It counts from the start of this leadership at the
-// earliest, because the server may have responded to the previous leader.
+// silence returns how long a server has gone without responding to Raft. The result never exceeds the time since this
+// node became the leader, because the server may have responded to the previous leader.
 func (r *Reconciler) silence(id raft.ServerID) time.Duration {
 	if r.cfg.LastResponse == nil {
 		return math.MaxInt64
@@ -205,7 +205,7 @@ func (r *Reconciler) silence(id raft.ServerID) time.Duration {
 	return min(time.Since(r.cfg.LastResponse(id)), time.Since(r.began))
 }
 
-// explain logs one warning for each new member whose name is reserved for a server that is down.
+// explain logs one warning for each new member that cannot be added because a server that is down still has its name.
 func (r *Reconciler) explain(in planInput) {
 	heldUp := make(map[string]bool)
 	for _, m := range in.members {
@@ -238,7 +238,7 @@ func (r *Reconciler) noteUnseen(servers []raft.Server, members []Member, now tim
 	}
 }
 
-// apply makes one change. The caller must have held r.config since it planned the change.
+// apply makes one change to the Raft configuration. The caller must hold r.config from planning until apply returns.
 func (r *Reconciler) apply(ctx context.Context, c change) error {
 	s, leader := c.server, boundedRaft{r.cfg.Raft, ctx.Done()}
 	var done raft.IndexFuture

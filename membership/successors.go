@@ -13,7 +13,7 @@ import (
 type Successor struct {
 	Server raft.Server
 	Region string
-	// Settled means that both this voter and the leader have been healthy for three stabilization times.
+	// Settled means that both this voter and the leader have been healthy for at least three times StabilizationTime.
 	Settled bool
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// maxGoneMembers bounds how many members that are not alive are remembered.
+// maxGoneMembers limits the number of failed or departed members that the table remembers.
 const maxGoneMembers = 1024
 
 // table is this node's copy of the member list, which memberlist's callbacks update. A copy is needed because only
@@ -22,10 +22,10 @@ type table struct {
 	mu          sync.Mutex
 	members     map[string]Member
 	leaving     map[string]bool      // the members that have announced that they are leaving
-	moved       map[string]time.Time // when each member last announced a new address; see follow
+	moved       map[string]time.Time // when each member announced a new address that memberlist has not accepted
 	changed     chan struct{}        // closed and replaced at every change
 	forgetAfter time.Duration
-	lastHeard   func(id string) time.Time // see Config.LastHeard; may be nil
+	lastHeard   func(id string) time.Time // returns when a node was last known to be running; may be nil
 }
 
 func newTable(forgetAfter time.Duration) *table {
@@ -110,7 +110,7 @@ func (t *table) alive(n *memberlist.Node, said meta, now time.Time) {
 	t.notify()
 }
 
-// gone records a node that memberlist counts as dead or left.
+// gone marks a member as failed or left, after memberlist has reported it as no longer alive.
 func (t *table) gone(id string, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -130,7 +130,7 @@ func (t *table) gone(id string, now time.Time) {
 	t.notify()
 }
 
-// expel marks the live members of clusters other than the given one as gone.
+// expel marks every live member that belongs to a different cluster as failed or left.
 func (t *table) expel(cluster string, now time.Time) {
 	members, _ := t.snapshot()
 	for _, m := range members {
@@ -140,7 +140,7 @@ func (t *table) expel(cluster string, now time.Time) {
 	}
 }
 
-// forget deletes the members that have been gone for longer than forgetAfter, and the oldest beyond maxGoneMembers.
+// forget deletes members that have been gone for longer than forgetAfter, and keeps only the newest maxGoneMembers.
 func (t *table) forget(now time.Time) {
 	var gone []Member
 	for _, m := range t.members {

@@ -20,7 +20,7 @@ func (c *Crowd) Note(waiting int) {
 	}
 }
 
-// Size returns how many callers to expect.
+// Size returns the recent peak number of waiting callers, or 0 if that peak is older than crowdFor.
 func (c *Crowd) Size() int {
 	if time.Since(c.at) > crowdFor {
 		return 0

@@ -56,7 +56,7 @@ func (f *Forwarder) Bundled() http.Handler {
 func (f *Forwarder) attemptBundled(w http.ResponseWriter, r *http.Request, t *try, body []byte) error {
 	out, target := *r, *r.URL
 	out.URL, out.Header = &target, r.Header.Clone()
-	for _, name := range []string{"Forwarded", "X-Forwarded-For"} { // httputil.ReverseProxy also removes these
+	for _, name := range []string{"Forwarded", "X-Forwarded-For"} { // httputil.ReverseProxy strips these headers too
 		out.Header.Del(name)
 	}
 	f.redirect(&httputil.ProxyRequest{In: r, Out: &out}, t)
@@ -110,12 +110,12 @@ type bundle struct {
 	cancel context.CancelFunc
 	full   chan struct{} // closed when the bundle accepts no more requests
 	delivery
-	// err explains why responses are missing. It is set before the channels in answers are closed.
+	// err is the reason why some requests got no response. It is set before the channels in answers are closed.
 	err error
 
 	// bundler.mu guards the following fields. No request is added after the bundle has been sent.
 	requests []byte
-	answers  []chan *message // one channel of capacity 1 for each request
+	answers  []chan *message // one channel per request, for its response; each has capacity 1
 	callers  int             // the number of callers that are still waiting
 }
 

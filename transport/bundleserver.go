@@ -16,9 +16,9 @@ import (
 
 const (
 	maxBundledRequest = maxBundledBody + 2*maxHeaderBytes
-	// maxBundledAnswer limits a response. It is far larger than the response for a run with the maximum number of tasks.
+	// maxBundledAnswer limits the size of one response in a bundle. Even a run with the maximum number of tasks is far smaller.
 	maxBundledAnswer = 64 << 20
-	// maxServedBundled limits the number of bundled requests in progress. The connection limit covers other requests.
+	// maxServedBundled limits the number of bundled requests in progress, which the connection limit does not bound.
 	maxServedBundled = 1024
 )
 
@@ -47,13 +47,13 @@ func (s *BundleServer) Serve(w http.ResponseWriter, r *http.Request, next http.H
 	w.Header().Set("Content-Type", "application/octet-stream")
 	for left := len(requests); left > 0; {
 		ready := [][]byte{<-answers}
-		runtime.Gosched() // one log entry completes many requests; let them finish and share a write
+		runtime.Gosched() // one log entry completes many requests; yield so that their responses share a write
 		for len(answers) > 0 {
 			ready = append(ready, <-answers)
 		}
 		_, _ = w.Write(bytes.Join(ready, nil)) // if the caller has disconnected, the requests' context is cancelled
 		if left -= len(ready); left > 0 {
-			_ = http.NewResponseController(w).Flush() // a failure also means that the caller has disconnected
+			_ = http.NewResponseController(w).Flush() // a flush fails only if the caller has disconnected
 		}
 	}
 	return nil

@@ -57,7 +57,7 @@ func (d *delivery) watch(ctx context.Context) context.Context {
 	})
 }
 
-// fate returns the sentinel error for a request that failed without a response.
+// fate returns ErrUnreachable if a failed request was certainly not delivered, and otherwise model.ErrUnknownFate.
 func (d *delivery) fate() error {
 	if d.started.Load() {
 		return model.ErrUnknownFate

@@ -9,9 +9,9 @@ import (
 type connLimit struct{ all, perHost int }
 
 // memberLimit returns the connection limit for the cluster's own hosts, given the limit for other clients. With the
-// HTTP port's default, each host gets 768 connections. A node opens at most 705: 64 for calls, 128 for workers, 256
-// for each of its two forwarders, and one peer watch. Every program on a member's machine counts as that member, so
-// the limit for one host must stay well below the total.
+// default limit of the HTTP port, each host gets 768 connections. A node opens at most 705: 64 for calls, 128 for
+// workers, 256 for each of its two forwarders, and one peer watch. Every program on a member's machine counts as that
+// member, so the limit for one host must stay well below the total.
 func memberLimit(limit int) connLimit {
 	return connLimit{all: 2 * limit, perHost: max(1, limit*3/4)}
 }
@@ -27,7 +27,7 @@ type connClass int
 const (
 	ofStranger connClass = iota
 	ofMember
-	// ofWorker is the class of a connection that has asked for the worker protocol, until the worker is admitted.
+	// ofWorker is the class of a connection that has requested the worker protocol, but whose worker is not admitted yet.
 	ofWorker
 	connClasses
 )
@@ -49,7 +49,7 @@ type connSet struct {
 	evicts bool
 
 	mu     sync.Mutex
-	uses   uint64 // a counter that supplies the values of connUse.lastUsed
+	uses   uint64 // a counter that increases with each use of any connection; see connUse.lastUsed
 	conns  map[net.Conn]*openConn
 	byHost map[hostClass]int
 	counts [connClasses]int
@@ -62,7 +62,7 @@ type openConn struct {
 	connUse
 }
 
-// newConnSet returns an empty set; member may be nil.
+// newConnSet returns an empty set with one limit for cluster members and one for all other hosts. member may be nil.
 func newConnSet(strangers, members connLimit, member func(string) bool) *connSet {
 	if member == nil {
 		member = func(string) bool { return false }
@@ -84,7 +84,7 @@ func (s *connSet) add(c net.Conn) bool {
 	return s.addLocked(c, open)
 }
 
-// moveToWorkers makes a connection count as that of a worker. It closes the connection if there is no room.
+// moveToWorkers counts a connection against the limit for connecting workers, and closes it if there is no room.
 func (s *connSet) moveToWorkers(c net.Conn) {
 	c = acceptedConn(c)
 	s.mu.Lock()

@@ -13,10 +13,10 @@ import (
 // DialBackPath is the endpoint at which a node tests whether it can connect back to the requesting machine.
 const DialBackPath = "/v1/internal/dial-back"
 
-// These constants limit dial-back requests. To prevent abuse against third parties, a node also connects only to the
-// source address of the request, which the TCP handshake has verified.
+// These constants limit dial-back requests. So that such a request cannot be aimed at a third party, a node only
+// connects back to the request's source address, which the TCP handshake has verified.
 const (
-	maxBackPorts  = 3 // HTTP, Raft, gossip
+	maxBackPorts  = 3 // one port each for HTTP, Raft and gossip
 	maxBackPacket = 64
 	maxDialBacks  = 4
 	dialBackLimit = 3 * time.Second
@@ -42,9 +42,9 @@ type DialedBack struct {
 	Address string `json:"address"`
 	// Busy means that no port was tested, because too many other requests were in progress.
 	Busy bool `json:"busy,omitempty"`
-	// Met holds the result for each port.
+	// Met maps each tested port to the result of connecting to it.
 	Met map[int]Reach `json:"met,omitempty"`
-	// Zones is the release of the time zone rules that the node uses.
+	// Zones is the version of the time zone database that the node uses.
 	Zones string `json:"zones,omitempty"`
 }
 

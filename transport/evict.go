@@ -9,7 +9,7 @@ import (
 )
 
 // When an HTTP server has no room for a new connection, it closes one that is not serving an authenticated request.
-// Clients must expect that of an idle connection anyway. Without eviction, anyone who can reach the port could lock
+// Clients must already expect idle connections to be closed. Without eviction, anyone who can reach the port could lock
 // the admins out by holding connections open.
 
 // connUse records the current use of an HTTP connection. The mutex of its connSet guards it.
@@ -18,7 +18,7 @@ type connUse struct {
 	serving int
 	// authenticated is set once a request on the connection has presented a valid credential.
 	authenticated bool
-	// lastUsed orders the connections by when they were opened or last finished a request.
+	// lastUsed is a sequence number that is higher for connections that were opened or used more recently.
 	lastUsed uint64
 }
 
@@ -34,7 +34,7 @@ type (
 	requestUseKey struct{}
 )
 
-// withConn is the ConnContext of an HTTP server.
+// withConn adds the record of connection c to ctx. It is used as http.Server.ConnContext.
 func (s *connSet) withConn(ctx context.Context, c net.Conn) context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,8 +83,8 @@ func (u *requestUse) setServing(serving bool) {
 	u.serving, u.conn.lastUsed = serving, u.set.uses
 }
 
-// MarkRequest tells the [HTTPServer] of a request whether the request has presented a valid credential. If it has not,
-// the server may close its connection to make room for another. A request that is never marked is not interrupted.
+// MarkRequest tells the [HTTPServer] that serves r whether r has a valid credential. If not, the server may close the
+// request's connection to make room for a new one. A request that is never marked is not interrupted.
 func MarkRequest(r *http.Request, authenticated bool) {
 	use, _ := r.Context().Value(requestUseKey{}).(*requestUse)
 	switch {
@@ -98,8 +98,8 @@ func MarkRequest(r *http.Request, authenticated bool) {
 	}
 }
 
-// victimFor returns the connection to close so that a new one of its class fits, or nil. It prefers connections that have
-// never authenticated, then the host with the most connections, then the connection that has been unused for longest. The
+// victimFor returns the connection to close to make room for next, or nil. It prefers connections that have never
+// authenticated, then the host with the most connections, then the connection that has been unused for longest. The
 // caller holds s.mu.
 func (s *connSet) victimFor(next *openConn) (victim net.Conn) {
 	if !s.evicts || next.class == ofMember {

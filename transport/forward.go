@@ -40,11 +40,11 @@ type ForwarderConfig struct {
 	// Lost reports whether a node is already known to be unresponsive. A request for such a node fails at once with
 	// ErrUnreachable. It may be nil.
 	Lost func(node string) bool
-	// Tenure returns a context that ends when Resolve names another node instead of the given one. A request whose
-	// response has not begun is then cancelled and sent to that node, if it is a read or was not delivered. It may be nil.
+	// Tenure returns a context that ends when Resolve stops naming the given node and names another. A request without a
+	// response is then cancelled, and is resent to the new node if it is a read or was not delivered. Tenure may be nil.
 	Tenure func(node string) context.Context
-	// Responds reports whether a node whose tenure has ended still responds. If not, the writes that were delivered to it
-	// fail with model.ErrUnknownFate. It must limit its own duration, and is required if Tenure is set.
+	// Responds reports whether a node that is no longer the destination still responds. If not, writes that were delivered
+	// to it fail with model.ErrUnknownFate. Responds must apply its own timeout, and is required if Tenure is set.
 	Responds func(ctx context.Context, node string) bool
 	// Wait is how long a request waits for a known, reachable destination. The default is 5 s.
 	Wait time.Duration
@@ -107,13 +107,13 @@ type try struct {
 	delivery
 	err   error
 	spent bool // part of the request body was consumed, so a retry is impossible
-	// decided is set by whichever comes first: the start of the response, or the cancellation for a replaced node.
+	// decided is set when the response begins or when the try is cancelled because the destination changed; the first wins.
 	decided atomic.Bool
 }
 
 type tryKey struct{}
 
-// fate returns the sentinel error for a failed try.
+// fate returns ErrUnreachable if the failed try was certainly not processed, and otherwise model.ErrUnknownFate.
 func (t *try) fate() error {
 	if errors.Is(t.err, ErrMisdirected) {
 		return ErrUnreachable
@@ -123,7 +123,7 @@ func (t *try) fate() error {
 
 func tryOf(r *http.Request) *try { return r.Context().Value(tryKey{}).(*try) }
 
-// redirect rewrites the outgoing request so that it goes to the node of t.
+// redirect rewrites the outgoing request so that it goes to the node at t.addr.
 func (f *Forwarder) redirect(p *httputil.ProxyRequest, t *try) {
 	node, host := splitAddr(t.addr)
 	to := &url.URL{Scheme: f.cfg.Link.scheme(), Host: host}
@@ -161,7 +161,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			f.cfg.OnError(w, r, err)
 			return
 		}
-		if addr == gone { // this node has already stopped responding once
+		if addr == gone { // an earlier try already gave up on this node
 			f.cfg.OnError(w, r, last)
 			return
 		}
@@ -186,7 +186,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 	}
 }
 
-// errGone is the error of a try whose node has stopped responding.
+// errGone means that forwarding was cancelled because the destination node stopped responding.
 var errGone = errors.New("the node has stopped responding")
 
 // unlessGone calls attempt, and cancels the request if the destination node stops responding.
@@ -198,7 +198,7 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
 	node, _ := splitAddr(t.addr)
-	// Start polling only after goneInterval. Nearly all tries finish earlier, and then need no goroutine.
+	// Start polling only after goneInterval, so that the many requests that finish sooner need no extra goroutine.
 	defer time.AfterFunc(goneInterval, func() {
 		for before := false; ; {
 			gone := f.cfg.Gone(node)
@@ -219,11 +219,11 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	}
 }
 
-// errReplaced is the error of a try that was cancelled because another node became the destination.
+// errReplaced means that forwarding was cancelled because another node became the destination.
 var errReplaced = errors.New("another node has become the leader")
 
-// unlessReplaced calls attempt, and cancels the request when the destination's tenure ends. A write that may have been
-// delivered cannot be repeated, so it keeps waiting if the node still responds, as it does after a leadership transfer.
+// unlessReplaced calls attempt, and cancels the request if another node becomes the destination. A write that may have been
+// delivered cannot be repeated, so it keeps waiting if the old node still responds, as after a leadership transfer.
 func (f *Forwarder) unlessReplaced(r *http.Request, t *try, attempt func(*http.Request, *try)) {
 	if f.cfg.Tenure == nil {
 		attempt(r, t)
@@ -274,7 +274,7 @@ func (f *Forwarder) again(r *http.Request, t *try, retries *int) bool {
 
 func isRead(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
 
-// resolve waits for the address of the destination. If the deadline passes first, it returns the error last.
+// resolve waits until the destination's address is known. If the deadline passes first, it returns last as its error.
 func (f *Forwarder) resolve(r *http.Request, deadline time.Time, last error) (string, error) {
 	for {
 		if addr, ok := f.cfg.Resolve(r); ok {

@@ -14,17 +14,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Life describes how far a node is known to have progressed. A data directory with lower values is an outdated copy.
+// Life records a node's known progress: its incarnation (start count) and applied log index. A data directory with
+// lower values is an outdated copy.
 type Life struct {
 	Node        string `json:"node"`
 	Incarnation uint64 `json:"incarnation,omitempty"`
-	// Process is unique to each agent process. It distinguishes copies of a data directory, whose incarnations may be equal.
+	// Process is a unique ID of the agent process. It tells apart copies of a data directory that have the same incarnation.
 	Process string `json:"process,omitempty"`
 	// Applied is a log index that the node has applied, and must therefore have on its disk.
 	Applied uint64 `json:"applied,omitempty"`
 }
 
-// Behind reports whether l has a lower incarnation or applied index than known, which describes the same node.
+// Behind reports whether l has a lower incarnation or applied index than known, another record of the same node.
 func (l Life) Behind(known Life) bool {
 	return l.Incarnation < known.Incarnation || l.Applied < known.Applied
 }
@@ -49,8 +50,8 @@ var (
 	ErrStaleGreeting = errors.New("the greeting is out of date")
 )
 
-// The greeting and its response are each prefixed with a 16-bit big-endian length. The response begins with the text
-// of accepted, refused or copied.
+// The greeting and its response are each prefixed with a 16-bit big-endian length. The response begins with one of the
+// three status strings below.
 const (
 	maxGreeting = 1024
 	accepted    = "ok"
@@ -96,7 +97,7 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 		return fmt.Errorf("%w: %w", refusal, io.EOF)
 	}
 	if refusal != nil && gaveUp(conn) {
-		// A greeting that was queued while this node was frozen is stale, and must not be mistaken for an old copy's.
+		// A greeting that waited while this node was frozen is stale. Do not conclude that the caller is an outdated copy.
 		return fmt.Errorf("greeting: the caller has closed the connection: %w", io.EOF)
 	}
 	answer := accepted
@@ -117,7 +118,7 @@ func gaveUp(conn net.Conn) bool {
 	return err != nil && hungUp(err)
 }
 
-// writeText sends before, the length of text, and text in a single write.
+// writeText sends the prefix before, then the 16-bit length of text, then text itself, all in a single write.
 func writeText(conn net.Conn, before string, text []byte) error {
 	if len(text) > maxGreeting {
 		return fmt.Errorf("%w: the greeting has %d bytes, but the limit is %d", model.ErrTooLarge, len(text), maxGreeting)

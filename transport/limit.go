@@ -48,7 +48,7 @@ func (l *limitListener) Accept() (net.Conn, error) {
 	}
 }
 
-// refuser sends the refusal response on at most maxRefusals connections at a time. It closes any others without one.
+// refuser sends the 503 response on at most maxRefusals connections at a time. It closes further connections silently.
 type refuser struct {
 	slots chan struct{}
 	group sync.WaitGroup
@@ -75,8 +75,8 @@ func (r *refuser) refuse(c net.Conn) {
 
 func (r *refuser) wait() { r.group.Wait() }
 
-// answer writes the refusal after the first byte of the request, because clients discard an unsolicited response. It
-// then drains the request, because closing a socket with unread data sends a reset, which may discard the response.
+// answer writes the 503 response once the request has begun, because clients discard an unsolicited response. It then
+// drains the request, because closing a socket with unread data sends a reset, which may discard the response.
 func answer(c net.Conn) {
 	defer c.Close()
 	if err := c.SetDeadline(time.Now().Add(refusalTimeout)); err != nil {
@@ -90,7 +90,7 @@ func answer(c net.Conn) {
 		return
 	}
 	if t, ok := c.(*net.TCPConn); ok {
-		_ = t.CloseWrite() // the connection is closed anyway
+		_ = t.CloseWrite() // the error does not matter, because c is closed on return
 	}
 	_, _ = io.CopyN(io.Discard, c, maxRefusalRead)
 }

@@ -32,14 +32,14 @@ type Link struct {
 	secured atomic.Bool
 	strict  atomic.Bool
 	settled atomic.Bool
-	// stranger is the key mismatch that a recent outgoing handshake found. A successful handshake resets it to nil.
+	// stranger is set if an outgoing TLS handshake found a peer with another cluster key. A successful one clears it.
 	stranger atomic.Pointer[clusterkey.OtherKeyError]
 	// called is signaled when another node is found to use TLS, which shows that the cluster is secured.
 	called chan struct{}
 }
 
-// NewLink returns a Link in the keyed state. If browser is not nil, that certificate is presented to the clients that
-// may be able to verify it.
+// NewLink returns a Link that accepts TLS but still makes plaintext connections. If browser is not nil, that
+// certificate is presented to the clients that may be able to verify it.
 func NewLink(ring *clusterkey.Ring, browser *tls.Certificate) *Link {
 	// HTTP/2 is not offered, so each event stream has its own connection, as it does without TLS.
 	l := &Link{ring: ring, node: ring.Server(protocol), client: ring.Client(protocol), called: make(chan struct{}, 1)}
@@ -62,10 +62,10 @@ func (l *Link) Secure() { l.secured.Store(true) }
 // HTTPServer.ClosePlain and StreamLayer.ClosePlain.
 func (l *Link) RefusePlain() { l.strict.Store(true) }
 
-// Settle records that the node has become a member of a secured cluster, as opposed to only being ready to join one.
+// Settle records that the node has joined a secured cluster. Until then, it tells probes only that it has a key.
 func (l *Link) Settle() { l.settled.Store(true) }
 
-// Stranger returns the key mismatch that an outgoing handshake has found since the last successful one, or nil.
+// Stranger returns the error of an outgoing handshake that found another cluster key, or nil if one has succeeded since.
 func (l *Link) Stranger() *clusterkey.OtherKeyError {
 	if l == nil {
 		return nil
@@ -73,7 +73,7 @@ func (l *Link) Stranger() *clusterkey.OtherKeyError {
 	return l.stranger.Load()
 }
 
-// Keyed reports whether the node has a key.
+// Keyed reports whether the node has a cluster key.
 func (l *Link) Keyed() bool { return l != nil }
 
 // Secured reports whether the node calls others with TLS.
@@ -95,14 +95,14 @@ func (l *Link) noteCall() {
 	tick.Wake(l.called)
 }
 
-// ShowPeople sets the key that the server presents to users and workers. Until it is called, users see the nodes' key.
+// ShowPeople sets the key that the server presents to users and workers. Until then, users get the key meant for nodes.
 func (l *Link) ShowPeople(key *clusterkey.PublicKey) {
 	l.people.Store(key.Server(protocol))
 	l.workers.Store(&workerAccess{pin: key.Pin(), config: key.ForWorkers()})
 }
 
-// server returns a TLS configuration that selects a certificate by the client's server name and protocols. workers is
-// nil if the server does not serve workers. Otherwise, their connections are moved to the worker limit of set.
+// server returns a TLS configuration that selects a certificate by the client's server name and protocols. If workers
+// is not nil, connections from workers are accepted too, and count against the worker limit of set.
 func (l *Link) server(workers WorkerHandler, set *connSet) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12,
@@ -195,7 +195,7 @@ func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), n
 	})
 }
 
-// Required reports whether a request needs a credential.
+// Required reports whether requests must present a credential, which is the case once plaintext is refused.
 func (l *Link) Required() bool { return l.RefusesPlain() }
 
 // IsAdmin reports whether a credential is derived from one of the node's cluster keys.

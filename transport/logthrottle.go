@@ -9,7 +9,7 @@ import (
 // keeps the log readable.
 const (
 	repeatWindow = 10 * time.Second
-	// maxRepeats limits the number of keys in a Repeats. When the limit is reached, all keys are forgotten.
+	// maxRepeats limits the number of distinct log lines that [Repeats] tracks. At the limit, it forgets all of them.
 	maxRepeats = 256
 )
 
@@ -24,7 +24,7 @@ type repeat struct {
 	held int
 }
 
-// Pass reports whether a line with the given key may be logged, and how many such lines were suppressed since the last.
+// Pass reports whether a line with the given key may be logged now. held counts the lines suppressed since the last one.
 func (r *Repeats) Pass(key string, now time.Time) (held int, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

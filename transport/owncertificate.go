@@ -6,10 +6,10 @@ import (
 	"slices"
 )
 
-// ownCertificate is the certificate of the setting http_cert, which is presented instead of the cluster's.
+// ownCertificate is the operator's certificate (setting http_cert), which replaces the cluster's certificate for users.
 type ownCertificate struct {
 	config *tls.Config
-	// leaf is nil if the certificate cannot be parsed.
+	// leaf is the parsed certificate, or nil if it cannot be parsed.
 	leaf *x509.Certificate
 }
 
@@ -25,15 +25,15 @@ func newOwnCertificate(c *tls.Certificate) *ownCertificate {
 	return own
 }
 
-// maySuit reports whether a client may be able to verify the certificate. All other clients get the cluster's.
+// maySuit reports whether a client may be able to verify this certificate. Other clients get the cluster's certificate.
 func (c *ownCertificate) maySuit(hello *tls.ClientHelloInfo) bool {
 	switch {
-	case c.leaf == nil, !slices.Contains(hello.SupportedVersions, tls.VersionTLS13): // the cluster's needs TLS 1.3
+	case c.leaf == nil, !slices.Contains(hello.SupportedVersions, tls.VersionTLS13): // cluster certificates need TLS 1.3
 		return true
 	case hello.ServerName != "":
 		return c.leaf.VerifyHostname(hello.ServerName) == nil
 	}
-	// A client that calls an IP address sends no name, and the address may have been translated on the way. By default,
-	// nginx and HAProxy send no name either, although they verify one. Unlike other clients, they offer no protocol.
+	// A client that dials an IP address sends no server name, and NAT may have changed the address. By default, nginx and
+	// HAProxy verify a name without sending it; they are recognized by offering no ALPN protocol.
 	return len(c.leaf.IPAddresses) > 0 || len(hello.SupportedProtos) == 0
 }

@@ -40,12 +40,12 @@ func (p Prober) Answer(conn net.Conn) {
 	case p.Link.Secured():
 		says = saysNew
 	}
-	// The handshake fails if the caller lacks the key, but by then the caller has the information that it needs.
+	// The handshake fails if the caller lacks the key, but the caller has seen this node's certificate and state by then.
 	_ = tls.Server(conn, p.Link.ring.Server(says)).Handshake()
 }
 
-// Ask returns an error that explains why this node cannot join through addr and what to do, or nil if the cause is
-// unrelated to keys. If this node is keyed and the remote cluster is already secured, Ask signals [Link.Called].
+// Ask returns an error that explains why this node cannot join through addr and what to do, or nil if the cause is unrelated
+// to keys. It signals [Link.Called] if this node has a key but does not use TLS yet, and the remote cluster does.
 func (p Prober) Ask(ctx context.Context, addr string) error {
 	conn, err := p.Dial.or(dialTimeout)(ctx, "tcp", addr)
 	if err != nil {
@@ -78,7 +78,7 @@ func (p Prober) Ask(ctx context.Context, addr string) error {
 // Reach is the result of trying to connect to a port.
 type Reach string
 
-// The results are distinguished because each failure has a different remedy.
+// These are the results of a connection attempt. Failures are distinguished because each has a different remedy.
 const (
 	ReachOpen Reach = "open"
 	// ReachRefused means that the machine responded, but nothing listens on the port.

@@ -42,8 +42,7 @@ func address(h http.Header, node string, cluster func() string) {
 	}
 }
 
-// FromNode reports whether a request comes over a connection whose certificate was checked against
-// the key file.
+// FromNode reports whether a request comes from another node, which has proved that with its TLS client certificate.
 func FromNode(r *http.Request) bool {
 	return r.TLS != nil && len(r.TLS.PeerCertificates) > 0 && r.TLS.NegotiatedProtocol != clusterkey.WorkerProtocol
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// redirectToTLS redirects a browser that has opened a page over plain HTTP to the same address with https, and reports
-// whether it did. Programs are not redirected: a program that follows would keep sending its credential in clear.
-// Neither is a proxy that has terminated TLS and continues without it, because the browser would loop.
+// redirectToTLS redirects a browser's plain HTTP request for a page to https, and reports whether it did. It does not
+// redirect programs, which would keep sending their credentials unencrypted, or requests from a proxy that terminates
+// TLS, which would make the browser loop.
 func redirectToTLS(w http.ResponseWriter, r *http.Request) bool {
 	isPage := r.URL.Path != "/metrics" && !strings.HasPrefix(r.URL.Path, "/v1/") && strings.Contains(r.Header.Get("Accept"), "text/html")
 	if !isPage || r.Method != http.MethodGet && r.Method != http.MethodHead || r.Host == "" ||

@@ -23,7 +23,7 @@ const (
 	defaultReadTimeout       = 2 * time.Minute
 	maxHeaderBytes           = 64 << 10
 	// spareFor is how long Shutdown waits for the first request on a connection. Clients open spare connections that they
-	// may never use, and net/http would wait five seconds for those.
+	// may never use, and net/http would wait five seconds for such connections.
 	spareFor = 300 * time.Millisecond
 )
 
@@ -111,8 +111,8 @@ func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
 	if cfg.Workers != nil {
 		s.server.TLSNextProto = map[string]func(*http.Server, *tls.Conn, http.Handler){clusterkey.WorkerProtocol: s.serveWorker}
 	}
-	// Signal the shutdown only after the listener is closed. A peer reconnects as soon as its watch stream ends, and that
-	// connection must be refused.
+	// Signal the shutdown only after the listener is closed. A peer reconnects as soon as its watch stream ends, and only
+	// a refused connection tells it that this node has stopped.
 	s.server.RegisterOnShutdown(func() { close(s.closing) })
 	return s
 }
@@ -149,7 +149,7 @@ func (s *HTTPServer) Shutdown(ctx context.Context) error {
 		s.stopErr = s.server.Shutdown(ctx)
 		spare.Stop()
 		if s.stopErr != nil {
-			s.set.closeAll() // this comes first, because closing a TLS connection can block on its peer
+			s.set.closeAll() // close the TCP connections first, because closing a TLS connection can block on its peer
 			s.server.Close()
 		}
 		// Cancel the handlers only now. If a cancelled handler returned while its connection was open, the client would

@@ -39,7 +39,7 @@ func (l *Link) accepted(conn net.Conn, server *tls.Config) (served net.Conn, sec
 	return tls.Server(peeked, server), true, nil
 }
 
-// acceptedNode is like accepted, but for a port that only nodes use. It also completes the TLS handshake.
+// acceptedNode detects TLS on a connection to a port that only nodes use, and completes the handshake if there is one.
 func (l *Link) acceptedNode(conn net.Conn) (served net.Conn, secure bool, err error) {
 	if l == nil {
 		return conn, false, nil
@@ -137,7 +137,7 @@ func (s *sniffListener) sniff(conn net.Conn) {
 	}
 }
 
-// Close implements net.Listener. It waits for the goroutines.
+// Close implements net.Listener. It waits until the listener's goroutines have returned.
 func (s *sniffListener) Close() error {
 	s.cancel()
 	err := s.Listener.Close()

@@ -15,7 +15,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// preface opens every Raft connection, and a greeting follows it. Version 0.1.0 sends ungreetedPreface and no greeting.
+// preface is the first line on every Raft connection, and is followed by a Greeting. Version 0.1.0 instead sends
+// ungreetedPreface, without a Greeting.
 const (
 	preface          = "rota-raft/2\n"
 	ungreetedPreface = "rota-raft/1\n"
@@ -144,11 +145,11 @@ func (s *StreamLayer) greet(conn net.Conn) {
 
 var errTooMany = errors.New("too many connections, from that host or in total")
 
-// ownWords is the length of the prefix that identifies the kind of an error. The rest of the text may contain the
-// caller's port and data, which differ each time.
+// ownWords is the number of leading bytes of an error message that identify its kind when log lines are throttled. The
+// rest of the message may contain the caller's port and data, which differ each time.
 const ownWords = len("no preface: ")
 
-// refuse closes a connection and logs the reason, at most once in each repeatWindow for a host and kind of error.
+// refuse closes a connection and logs the reason. The log is throttled for each host and kind of error.
 func (s *StreamLayer) refuse(conn net.Conn, err error) {
 	key := remoteHost(conn) + " " + err.Error()[:min(ownWords, len(err.Error()))]
 	if _, fresh := s.refused.Pass(key, time.Now()); fresh && s.ctx.Err() == nil {
@@ -161,8 +162,8 @@ func (s *StreamLayer) refuse(conn net.Conn, err error) {
 	conn.Close()
 }
 
-// readPreface performs the TLS handshake, if any, and checks the preface and the greeting. Even on error, it returns
-// the connection that replaces conn.
+// readPreface performs the TLS handshake, if any, and checks the preface and the greeting. The caller must use the
+// returned connection instead of conn, even after an error.
 func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	if err := conn.SetDeadline(time.Now().Add(s.cfg.PrefaceTimeout)); err != nil {
 		return conn, err
@@ -182,8 +183,8 @@ func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	return conn, conn.SetDeadline(time.Time{})
 }
 
-// secure performs the TLS handshake if the caller uses TLS, which requires a node's certificate. Even on error, it
-// returns the connection that replaces conn.
+// secure performs the TLS handshake if the caller uses TLS, which requires a node's certificate. The returned
+// connection must be used instead of conn, even after an error.
 func (s *StreamLayer) secure(conn net.Conn) (net.Conn, error) {
 	link := s.cfg.Link
 	served, secure, err := link.acceptedNode(conn)

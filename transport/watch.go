@@ -20,16 +20,16 @@ import (
 )
 
 const (
-	// WatchPath is the path at which the handler of ServePeerWatch must serve GET requests.
+	// WatchPath is the URL path that WatchPeer requests. The handler from ServePeerWatch must serve GET requests for it.
 	WatchPath = "/v1/internal/watch"
-	// IncarnationHeader carries the sender's incarnation, in both directions.
+	// IncarnationHeader carries the sender's incarnation (its count of agent starts), in both requests and responses.
 	IncarnationHeader = "X-Rota-Incarnation"
 	// NodeHeader carries the name of the watching or responding node. The name is escaped like a URL path, because
 	// programs disagree on how to decode non-ASCII header values.
 	NodeHeader = "X-Rota-Node"
-	// IdentityHeader carries the identity of the node that is watched.
+	// IdentityHeader carries the ID of the watched node in its response.
 	IdentityHeader = "X-Rota-Node-Id"
-	// processHeader carries the sender's Life.Process, in both directions.
+	// processHeader carries the unique ID of the sender's agent process, in both requests and responses.
 	processHeader = "X-Rota-Process"
 )
 
@@ -77,13 +77,13 @@ func (k PeerEventKind) String() string {
 // PeerEvent is an observation that WatchPeer has made about a peer.
 type PeerEvent struct {
 	Kind PeerEventKind
-	// At is the time of the observation according to WatchConfig.Mono. For PeerRefused, it is read after the refusal.
+	// At is the time of the observation, from WatchConfig.Mono. For PeerRefused, the clock is read after the refusal.
 	At int64
 	// Incarnation is the last incarnation that the peer reported, or 0 if it has reported none.
 	Incarnation uint64
-	// Process is the last Life.Process that the peer reported, or empty if it has reported none.
+	// Process is the unique ID of the peer's agent process, as last reported, or empty if the peer has reported none.
 	Process string
-	// Applied is the log index that the peer had applied, for PeerHeard.
+	// Applied is the log index that the peer has applied. It is set only in PeerHeard events.
 	Applied uint64
 	// Err is the cause of a PeerClosed or PeerRefused event.
 	Err error
@@ -93,7 +93,7 @@ type PeerEvent struct {
 type Hello struct {
 	Node        string
 	Incarnation uint64
-	// Process is the watcher's Life.Process, or empty if the watcher did not send it.
+	// Process is the unique ID of the watcher's agent process, or empty if the watcher did not send it.
 	Process string
 }
 
@@ -102,7 +102,7 @@ type WatchConfig struct {
 	Hello Hello
 	// Peer is the ID of the node that must respond. If it is empty, any node is accepted.
 	Peer string
-	// Refused, if not nil, is called with ErrCopied each time the peer rejects this node as a copy.
+	// Refused, if not nil, is called with ErrCopied whenever the peer rejects this node for using a copied data directory.
 	Refused func(error)
 	// Mono returns the time for events, in nanoseconds of a monotonic clock that keeps counting during a suspend.
 	Mono func() int64
@@ -110,7 +110,7 @@ type WatchConfig struct {
 	Link   *Link
 	Logger *slog.Logger
 	// Silence is how long the peer may send nothing before the connection counts as closed. The default is 6 s, which is
-	// three times the peer's default interval.
+	// three times the default interval between the peer's keep-alive lines.
 	Silence time.Duration
 	// Dial, if not nil, is used instead of the default TCP dialer.
 	Dial DialFunc
@@ -147,8 +147,7 @@ type watch struct {
 	closed time.Time
 }
 
-// newClient returns a client that makes a connection for every request and
-// never waits longer than Silence for a byte.
+// newClient returns an HTTP client that opens a new connection for each request. Its reads time out after cfg.Silence.
 func (w *watch) newClient() *http.Client {
 	connect := w.cfg.Dial.or(w.cfg.DialTimeout)
 	dial := DialFunc(func(ctx context.Context, network, addr string) (net.Conn, error) {
@@ -167,7 +166,7 @@ func (w *watch) newClient() *http.Client {
 	}}
 }
 
-// silenceConn fails a read that waits longer than limit.
+// silenceConn is a connection whose reads fail if no data arrives within limit.
 type silenceConn struct {
 	net.Conn
 	limit time.Duration

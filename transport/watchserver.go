@@ -21,7 +21,7 @@ type PeerWatchConfig struct {
 	Identity string
 	// Incarnation is the incarnation of this agent process. It must not be 0.
 	Incarnation uint64
-	// Process is this process's Life.Process.
+	// Process is the unique ID of this agent process.
 	Process string
 	// Applied returns the log index that this node has applied. If it is nil, the handler sends empty lines.
 	Applied func() uint64
@@ -63,7 +63,7 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 	})
 }
 
-// sendLines sends a line at each interval until the watcher disconnects or turns out to be a copy, or the server stops.
+// sendLines sends keep-alive lines until the server stops, or the watcher disconnects or is found to use a copied data dir.
 func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello) {
 	interval := cfg.Interval
 	ctl := http.NewResponseController(w)

@@ -18,7 +18,7 @@ type WorkerHandler interface {
 	ForeignWorker(remote net.Addr)
 }
 
-// workerAccess holds the pin and the TLS configuration of the key that is presented to workers.
+// workerAccess holds the fingerprint (pin) of the key that is presented to workers, and its TLS configuration.
 type workerAccess struct {
 	pin    string
 	config *tls.Config
@@ -28,8 +28,8 @@ type workerAccess struct {
 func (l *Link) forWorker(hello *tls.ClientHelloInfo, workers WorkerHandler) *tls.Config {
 	access := l.workers.Load()
 	if access == nil {
-		// This server has not read the cluster's key yet. A configuration without a certificate fails the handshake in a way
-		// that the worker does not mistake for another cluster.
+		// This server has not read the cluster's key yet. Without a certificate, the handshake fails with an error that the
+		// worker does not mistake for having reached the wrong cluster.
 		return &tls.Config{MinVersion: tls.VersionTLS13}
 	}
 	if clusterkey.ExpectedPin(hello.ServerName) != access.pin {

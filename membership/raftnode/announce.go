@@ -15,11 +15,11 @@ import (
 
 // announcer notifies followers as soon as an entry is committed.
 //
-// Raft sends the commit index only with the next entries, or after Timings.Commit. A short Timings.Commit would
-// dominate an idle cluster's work, and a long one delays the followers' jobs. It is therefore long, and the announcer
-// sends an empty AppendEntries request that names the committed entry as both the previous entry and the commit index.
-// This is safe even after a change of leader: the entry stays committed, and a follower that lacks it rejects the
-// request. If an announcement is lost, the follower learns of the commit from the next append.
+// Raft sends the commit index only with the next entries, or after the timeout Timings.Commit. A short timeout would
+// keep an idle cluster busy, and a long one alone would delay the followers' jobs. So the timeout is long, and the
+// announcer sends an empty AppendEntries request that names the committed entry as both the previous entry and the
+// commit index. This is safe even after a change of leader: the entry stays committed, and a follower that lacks it
+// rejects the request. If an announcement is lost, the follower learns of the commit from the next append.
 type announcer struct {
 	raft      *raft.Raft
 	transport raft.Transport
@@ -31,7 +31,7 @@ type announcer struct {
 	busy   map[raft.ServerID]bool      // the followers with an announcement in flight
 	behind map[raft.ServerID]time.Time // lagging followers, and until when they get no announcements
 
-	wake chan struct{} // has capacity 1
+	wake chan struct{} // signals that there is a new commit to announce; has capacity 1
 	quit chan struct{}
 	done sync.WaitGroup
 }
@@ -39,8 +39,8 @@ type announcer struct {
 type committed struct{ index, term uint64 }
 
 const (
-	// soonPause is the first delay before an announcement is repeated to a follower that lacks the entry, which is
-	// usually only slightly behind. The delay doubles with each rejection.
+	// soonPause is the initial delay before a commit is announced again to a follower that has not stored the entry yet.
+	// Such a follower is usually only slightly behind. The delay doubles with each rejection.
 	soonPause = 4 * time.Millisecond
 	// behindPause is how long announcements are suspended for a follower that keeps rejecting them or does not respond.
 	behindPause = time.Second
@@ -67,7 +67,7 @@ type announcingFSM struct {
 }
 
 func (f *announcingFSM) Apply(entry *raft.Log) any {
-	// The order of the checks matters. If the node leads, and afterwards is still in the entry's term, it leads that term.
+	// Check the state before the term: if the term still matches afterwards, this node led in the entry's term.
 	if a := f.announcer.Load(); a != nil && a.raft.State() == raft.Leader && a.raft.CurrentTerm() == entry.Term {
 		a.committed(entry.Index, entry.Term)
 	}
@@ -84,7 +84,7 @@ func (a *announcer) committed(index, term uint64) {
 	tick.Wake(a.wake)
 }
 
-// close waits for the announcements in flight. The transport must have been closed, or be about to time out.
+// close waits for the announcements in flight. Close the transport first, or close blocks until they time out.
 func (a *announcer) close() {
 	close(a.quit)
 	a.done.Wait()

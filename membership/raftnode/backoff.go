@@ -9,8 +9,8 @@ import (
 )
 
 // noBackoffTransport delays the error of a failed replication until the peer is reachable again. Raft backs off for up
-// to 10 s after repeated failures, so a peer that returns after a few seconds would otherwise wait as long again for
-// entries. The heartbeats, which continue in parallel, show when the peer has returned.
+// to 10 s after repeated failures, so a peer that returns after a few seconds would otherwise wait several more seconds
+// for entries. The heartbeats, which continue in parallel, show when the peer has returned.
 type noBackoffTransport struct {
 	*countedTransport
 	reachability *reachability
@@ -73,7 +73,7 @@ func (r *reachability) call(peer raft.ServerID, heartbeat bool, call func() erro
 	return err
 }
 
-// waitPoll is the polling interval of reachability.wait.
+// waitPoll is how often reachability.wait checks whether a heartbeat to the peer has succeeded.
 const waitPoll = 10 * time.Millisecond
 
 func (r *reachability) wait(peer raft.ServerID) {

@@ -23,7 +23,7 @@ const (
 	transferStuck = 10 * time.Second
 )
 
-// calls counts the calls in flight, so that Shutdown can wait for them. Raft never completes a call after it has stopped.
+// calls counts the Raft calls in flight, so that Shutdown can wait for them: once stopped, Raft never completes a call.
 type calls struct {
 	mu     sync.Mutex
 	n      int
@@ -185,7 +185,7 @@ func (n *Node) classify(err error) error {
 	}
 }
 
-// noteTransfer records that Raft refused a call because of a leadership transfer, and fails the node if that lasts too long.
+// noteTransfer records that a leadership transfer made Raft refuse a call. If refusals go on too long, it fails the node.
 func (n *Node) noteTransfer() {
 	now := time.Since(n.opened) + 1 // add 1, because 0 means that no transfer is in progress
 	if n.transferSince.CompareAndSwap(0, int64(now)) {

@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 )
 
-// Damage returns the reason for which Open would refuse the state in dir as corrupt, or "". An error means that the
+// Damage returns why Open would reject the state in dir as corrupt, or "" if it would not. An error means that the
 // state could not be examined. The node must not be running.
 //
 // Opening the state locks and may repair it, which could disturb an agent that is starting, so Damage opens a copy.
@@ -43,7 +43,7 @@ func openAndClose(dir string, owner Owner) error {
 	return o.Close()
 }
 
-// copyForCheck copies the log and the snapshots, as far as they exist.
+// copyForCheck copies the log and the snapshots from dir to scratch, and skips files that do not exist.
 func copyForCheck(dir, scratch string) error {
 	names, err := fs.Glob(os.DirFS(dir), snapshotDir+"/*/*")
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// sumSize is the size of the checksum on each log entry and vote, which is needed because bbolt does not checksum its
-// data pages. It is appended to an entry's Extensions, which rota does not otherwise use, and to a vote's value.
+// sumSize is the size of the checksum that protects each log entry and vote, because bbolt does not checksum its data
+// pages. The checksum is appended to a vote's value, and to an entry's otherwise unused Extensions field.
 const sumSize = 4
 
 var (

@@ -21,7 +21,7 @@ const (
 	// maxAppendEntries is the maximum number of entries in one group commit, and in one request to a follower.
 	maxAppendEntries = 64
 
-	// SlowDisk is the duration of an fsync above which a node needs longer timings than FastTimings.
+	// SlowDisk is the fsync latency limit for FastTimings. A node with slower fsyncs needs longer timeouts.
 	SlowDisk = time.Duration(model.FastLogWrite) / syncsPerWrite
 
 	minStallTimeout = 2 * time.Second
@@ -32,7 +32,7 @@ const (
 type Config struct {
 	// ID is the node's permanent identity, a UUID that is stored in the data directory.
 	ID string
-	// Joined is true if the node has joined a cluster. See [Owner.Joined].
+	// Joined is true if the node has joined a cluster. A missing log then counts as corruption instead of a first start.
 	Joined bool
 	// DataDir holds raft.db and snapshots/. It is created if it does not exist.
 	DataDir string
@@ -42,7 +42,7 @@ type Config struct {
 	Logger    *slog.Logger
 	// Library receives the Raft library's own log output. If it is nil, that output is discarded.
 	Library hclog.Logger
-	// Timings are the shortest timings that the node uses. They default to FastTimings. See Node.Timings.
+	// Timings are the node's minimum Raft timeouts, which it lengthens on slow links or disks. The default is FastTimings.
 	Timings *Timings
 	// AgreedTimings returns the timings that the cluster has agreed on. It is called concurrently, at least once a
 	// second, and must not block. It may be nil.

@@ -13,7 +13,7 @@ import (
 type contacts struct {
 	mu     sync.Mutex
 	peers  map[raft.ServerID]*contact
-	checks uint64 // number of quorum checks that have begun
+	checks uint64 // the number of leadership checks (see VerifyLeader) that have begun
 	// changed is closed at the next response or change of leadership. It is nil while nobody waits.
 	changed chan struct{}
 }
@@ -24,23 +24,23 @@ type contact struct {
 	termContact
 }
 
-// termContact is the part of a server's record that is reset for each term in which this node is the leader.
+// termContact is the part of a server's contact record that is reset whenever this node leads a new term.
 type termContact struct {
 	term uint64
 	// accepted is true once the server has accepted a request in this term. heard is the time of the latest accepted
 	// request, or the time at which this record was reset if there is none.
 	accepted bool
 	heard    time.Time
-	// inFlight counts the heartbeats in the background, and sent is when the latest of them began.
+	// inFlight counts the unanswered background heartbeats to the server, and sent is when the latest one was sent.
 	inFlight int
 	sent     time.Time
-	// confirmed is the number of quorum checks that had begun when the newest accepted request of that term was sent.
+	// confirmed is the number of the latest quorum check that the server has confirmed, by accepting a request sent after it.
 	confirmed uint64
 }
 
 func newContacts() *contacts { return &contacts{peers: map[raft.ServerID]*contact{}} }
 
-// of returns the record of a server. The caller holds the lock.
+// of returns the contact record of a server, and creates it if necessary. The caller must hold c.mu.
 func (c *contacts) of(id raft.ServerID) *contact {
 	p := c.peers[id]
 	if p == nil {
@@ -50,7 +50,7 @@ func (c *contacts) of(id raft.ServerID) *contact {
 	return p
 }
 
-// inTerm returns the record of a server, or nil if the term is over. The caller holds the lock.
+// inTerm returns a server's contact record for a term, or nil if a later term has begun. The caller must hold c.mu.
 func (c *contacts) inTerm(id raft.ServerID, term uint64) *contact {
 	p := c.of(id)
 	if term > p.term {
@@ -62,7 +62,7 @@ func (c *contacts) inTerm(id raft.ServerID, term uint64) *contact {
 	return p
 }
 
-// beginCheck returns the number of a new quorum check.
+// beginCheck starts a quorum check, which verifies that this node is still the leader, and returns its sequence number.
 func (c *contacts) beginCheck() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -70,15 +70,15 @@ func (c *contacts) beginCheck() uint64 {
 	return c.checks
 }
 
-// checksBegun returns the number of the latest quorum check.
+// checksBegun returns the sequence number of the latest quorum check.
 func (c *contacts) checksBegun() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.checks
 }
 
-// accepted records that a server has accepted this node as the leader of a term, in response to a request that was
-// sent after the given number of quorum checks had begun.
+// accepted records that a server has accepted this node as the leader of a term. checks is the value that checksBegun
+// returned just before the request was sent.
 func (c *contacts) accepted(id raft.ServerID, term, checks uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -99,8 +99,8 @@ func (n *Node) LastResponse(id raft.ServerID) time.Time {
 	return time.Time{}
 }
 
-// hasQuorum reports whether a majority of the voters has accepted a request of the term that was sent after the check
-// began. This node counts if it is a voter.
+// hasQuorum reports whether a majority of the voters has accepted a request that was sent in the given term, after the
+// given quorum check began. This node counts toward the majority if it is a voter.
 func (c *contacts) hasQuorum(servers []raft.Server, self raft.ServerID, term, check uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -139,7 +139,7 @@ func (c *contacts) notify() {
 func (c *contacts) keepOnly(servers []raft.Server) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.peers) >= len(servers) { // the configuration includes this node, and peers does not
+	if len(c.peers) >= len(servers) { // c.peers excludes this node, so it must have a stale entry
 		maps.DeleteFunc(c.peers, func(id raft.ServerID, _ *contact) bool {
 			return !slices.ContainsFunc(servers, func(s raft.Server) bool { return s.ID == id })
 		})

@@ -10,8 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// lastLeader is the most recent leader that this node has known. Raft forgets the leader at the first vote request,
-// which may arrive before the proof of that leader's death.
+// lastLeader is the most recent leader that this node has known. It is kept here because Raft forgets the leader at the
+// first vote request, which may arrive before PeerDied reports that the leader is dead.
 type lastLeader struct {
 	id      string
 	term    uint64
@@ -28,7 +28,7 @@ func (n *Node) watchLeaders() {
 	n.reportLeader()
 }
 
-// reportLeader calls Config.OnLeader. It reads the leader itself, because Raft's observations can overtake each other.
+// reportLeader calls Config.OnLeader. It asks Raft for the current leader, because Raft's events can arrive out of order.
 func (n *Node) reportLeader() {
 	if n.onLeader == nil {
 		return
@@ -39,8 +39,8 @@ func (n *Node) reportLeader() {
 	n.onLeader(id)
 }
 
-// noteLeader records a change of leader. It is registered as an observation filter that rejects everything, because
-// Raft calls a filter synchronously, whereas a channel could deliver the change late.
+// noteLeader records a change of leader. It is registered as the filter of a Raft observer and always returns false:
+// Raft calls a filter synchronously, whereas the observer's channel could deliver the change late.
 func (n *Node) noteLeader(o *raft.Observation) bool {
 	change, ok := o.Data.(raft.LeaderObservation)
 	if !ok {
@@ -61,8 +61,8 @@ func (n *Node) noteLeader(o *raft.Observation) bool {
 // case the earlier voters are slow, down, or run an older version. A voter waits half as long if it has rejected a candidate
 // whose log was behind. If all of these elections fail, Raft's normal timeouts elect a leader.
 //
-// PeerDied returns when this node has started an election or no longer needs to, or when ctx ends. A request that is
-// already in flight ends within the transport's timeout. A false proof causes an extra election, but is safe.
+// PeerDied returns when this node has started an election or no longer needs to, or when ctx ends. A request that is already
+// in flight ends within the transport's timeout. Wrongly reporting a peer as dead causes an extra election, but is safe.
 func (n *Node) PeerDied(ctx context.Context, peer string) {
 	turn := turnOf(n.Servers(), raft.ServerID(n.announcer.self.ID), raft.ServerID(peer))
 	last := n.lastLeader.Load()
@@ -82,13 +82,13 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 	}
 }
 
-// undecidedAfter sleeps for wait, and then reports whether an election is still needed: this node is a follower, knows
-// no leader other than the dead one, and has not voted since its last contact with that leader.
+// undecidedAfter sleeps for the given duration, and then reports whether an election is still needed. It is if this
+// node is a follower, knows no leader but the dead one, and has not voted since its last contact with that leader.
 func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead *lastLeader) bool {
 	if !tick.Sleep(ctx, wait) {
 		return false
 	}
-	// VerifyLeader fails on a follower, but only after Raft's main loop has finished storing any vote in progress.
+	// Wait until Raft's main loop has stored any vote in progress. VerifyLeader does that, and then fails on a follower.
 	_ = n.VerifyLeader(ctx)
 	leader, _ := n.Leader()
 	last := n.lastLeader.Load()
@@ -97,7 +97,7 @@ func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead *las
 	return ctx.Err() == nil && n.raft.State() == raft.Follower && last.id == dead.id && !hasVoted && !leadsAgain
 }
 
-// turnOf returns the number of voters that start an election before self when the leader is dead, or -1 if self is not a voter.
+// turnOf returns this node's position in the order in which voters try to replace a dead leader, or -1 for a non-voter.
 func turnOf(servers []raft.Server, self, leader raft.ServerID) int {
 	others := slices.DeleteFunc(slices.Clone(servers), func(s raft.Server) bool { return s.Suffrage != raft.Voter || s.ID == leader })
 	return slices.IndexFunc(others, func(s raft.Server) bool { return s.ID == self })
@@ -111,8 +111,8 @@ func (n *Node) stand() error {
 	return n.transport.TimeoutNow(raft.ServerID(self.ID), n.transport.LocalAddr(), &raft.TimeoutNowRequest{RPCHeader: self}, &raft.TimeoutNowResponse{})
 }
 
-// UnplannedTerm returns the current term if this node asked for votes in it because it had lost its leader. It returns
-// zero after a transfer of the leadership.
+// UnplannedTerm returns the current term if this node started that term's election because it had lost its leader.
+// Otherwise, for example after a leadership transfer, it returns zero.
 func (n *Node) UnplannedTerm() uint64 {
 	if term := n.raft.CurrentTerm(); n.observed.unplanned.Load() == term {
 		return term

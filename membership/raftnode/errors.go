@@ -2,7 +2,7 @@ package raftnode
 
 import "errors"
 
-// Open returns errors that wrap these. The full message names the path and the remedy.
+// Open returns errors that wrap the following errors. The full message names the path and the remedy.
 var (
 	// ErrCorrupt means that the node's files are damaged. The node may have forgotten its votes, so it must rejoin the
 	// cluster with a new identity.
@@ -11,7 +11,7 @@ var (
 	ErrLocked = errors.New("data directory is in use by another agent")
 )
 
-// Config.OnFatal receives errors that wrap these. Open can also return ErrNoSpace.
+// Config.OnFatal receives errors that wrap the following errors. Open can also return ErrNoSpace.
 var (
 	// ErrNoSpace means that the disk is full.
 	ErrNoSpace = errors.New("no space left for the raft log")
@@ -28,7 +28,7 @@ var (
 	ErrTransferStuck = errors.New("leadership transfer is stuck")
 )
 
-// The methods of a running node return errors that wrap these.
+// The methods of a running node return errors that wrap the following errors.
 var (
 	// ErrNotApplied means that the command is not in the log and never will be, so it is safe to resend it to any node.
 	ErrNotApplied = errors.New("command was not applied")

@@ -24,7 +24,7 @@ type guard struct {
 	logger  *slog.Logger
 	onFatal func(error)
 	latency writeLatency
-	// log is checked before and after each write. It is nil until the stores have been repaired.
+	// log verifies before and after each write that the log file is intact. It is nil until the stores have been repaired.
 	log *logWatch
 	// starting is true while raft.NewRaft runs, on the goroutine that has called Open.
 	starting atomic.Bool
@@ -32,13 +32,13 @@ type guard struct {
 	mu       sync.Mutex
 	times    writeTimes
 	inflight map[*write]struct{}
-	watching bool  // the watchdog is awake, or has been woken
-	err      error // the first failure; set once
+	watching bool  // the watchdog goroutine is active, or has been signaled to wake up
+	err      error // the first fatal error of the node; set once
 	installs int   // the number of snapshots stored since the last log entry
 	entries  uint64
 	bytes    uint64
 
-	wake chan struct{} // has capacity 1
+	wake chan struct{} // wakes the watchdog when a write begins; has capacity 1
 	stop chan struct{}
 	done chan struct{}
 	once sync.Once
@@ -95,7 +95,8 @@ func (g *guard) watch() {
 	}
 }
 
-// keepWatching reports whether a write is in progress. If not, the next write wakes the watchdog.
+// keepWatching reports whether the watchdog must stay active because a write is in progress. If none is, it marks the
+// watchdog as idle, so that the next write wakes it.
 func (g *guard) keepWatching() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -103,7 +104,7 @@ func (g *guard) keepWatching() bool {
 	return g.watching
 }
 
-// oldest adds a tick to every write in progress, and returns a write that has exceeded stallTicks, or nil.
+// oldest increments the tick count of every write in progress. It returns a write whose count exceeds stallTicks, or nil.
 func (g *guard) oldest() *write {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -116,7 +117,7 @@ func (g *guard) oldest() *write {
 	return stalled
 }
 
-// close stops the watchdog and releases the Raft goroutines that are blocked in park.
+// close stops the watchdog, and lets the Raft goroutines that were blocked after a fatal error exit (see park).
 func (g *guard) close() {
 	g.once.Do(func() { close(g.stop) })
 }
@@ -135,8 +136,8 @@ func (g *guard) do(what string, write func() error) error {
 	return err
 }
 
-// checked runs a write between two checks of the log. The first detects a truncation, which the write could hide by
-// extending the file. The second ensures that the write has reached the file that the next start opens.
+// checked performs a write, and verifies the log file before and after it. The first check detects a truncation, which
+// the write could hide by extending the file. The second ensures that the file was not deleted or replaced meanwhile.
 func (g *guard) checked(what string, write func() error) error {
 	if err := g.log.check(); err != nil {
 		return err

@@ -125,20 +125,20 @@ func (s *guardedStable) GetUint64(key []byte) (uint64, error) {
 	return binary.BigEndian.Uint64(b), nil
 }
 
-// guardedSnapshots is a raft.SnapshotStore that reconciles the log with each snapshot once it is durable. See settle.
+// guardedSnapshots is a raft.SnapshotStore that checks the log against each new snapshot, and deletes stale entries.
 type guardedSnapshots struct {
 	raft.SnapshotStore
 	guard *guard
 	log   *guardedLog
-	cache raft.LogStore // the cache in front of log, through which deletions must go
+	cache raft.LogStore // the cache in front of log; delete through it, so that it stays consistent
 	// stable records the index of each snapshot. The mutex noting serializes those writes.
 	stable *guardedStable
 	noting sync.Mutex
-	// failure is the error of the latest snapshot, or nil if it was written.
+	// failure is the error from writing the latest snapshot, or nil if that succeeded.
 	failure atomic.Pointer[error]
 }
 
-// noteFailure records err unless it is nil, and returns it. The record omits the path, which differs for each snapshot.
+// noteFailure returns err, and saves it for SnapshotError unless it is nil. The path, which always differs, is not saved.
 func (s *guardedSnapshots) noteFailure(err error) error {
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		s.failure.Store(&pathErr.Err)

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	// latencyWindow is the number of recent writes from which the median is computed. More than half of them must exist.
+	// latencyWindow is the number of recent writes whose median is computed. The median is 0 until over half have occurred.
 	latencyWindow = 9
-	// maxTimedBytes is the size up to which the duration of a write shows the disk's latency, not its throughput.
+	// maxTimedBytes is the size limit for writes that count as latency samples. Larger writes measure throughput instead.
 	maxTimedBytes = 256 << 10
-	// probeRounds is the number of heartbeat rounds between two probes of an idle, slow disk: five seconds by default.
+	// probeRounds is the interval between test writes to an idle, slow disk, in heartbeat intervals: five seconds by default.
 	probeRounds = 40
 )
 
-// probeKey is the key in the stable store that probes write to. Nothing reads it.
+// probeKey is the stable store key that test writes use to measure the disk's latency. Nothing reads it.
 var probeKey = []byte("DiskProbe")
 
 // writeLatency holds the durations of the latest small writes. It is safe for concurrent use.
@@ -53,8 +53,8 @@ func (w *writeLatency) median() time.Duration {
 	return ring[latencyWindow/2]
 }
 
-// probeSlowDisk writes to a disk that seems slow whenever the node is idle, until ctx ends. Otherwise an idle node
-// would report the disk as slow long after it has recovered. A fast disk is never probed.
+// probeSlowDisk makes periodic test writes while the node is idle and its disk seems slow, until ctx ends. Otherwise an
+// idle node would report the disk as slow long after it has recovered. A fast disk is never probed.
 func (n *Node) probeSlowDisk(ctx context.Context, store raft.StableStore) {
 	for before := uint64(0); tick.Wait(ctx, probeRounds*n.pacer.round()); before = n.guard.latency.count() {
 		if n.guard.latency.count() == before && n.expectedWrite() > time.Duration(model.FastLogWrite) {

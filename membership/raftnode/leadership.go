@@ -13,8 +13,8 @@ type Term struct {
 	Ctx context.Context
 }
 
-// leadership converts Raft's leadership notifications into Terms. No notification is lost, because Raft blocks until
-// it is received. The method run receives each at once, so a slow reader of terms never blocks Raft.
+// leadership converts Raft's leadership notifications into [Term] values. No notification is lost, because Raft blocks
+// until it is received. A dedicated goroutine receives each at once, so a slow reader of terms never blocks Raft.
 type leadership struct {
 	notify chan bool
 	terms  chan Term // holds the current term until it is read or ends
@@ -35,8 +35,8 @@ func newLeadership() *leadership {
 	}
 }
 
-// run processes notifications until close is called, and then closes l.terms. Only run uses l.epoch and l.cancel. It
-// calls leads before a term begins and after it has ended.
+// run processes notifications until close is called, and then closes l.terms. It passes each change to the callback
+// leads, after ending the old term and before beginning a new one. Only run uses l.epoch and l.cancel.
 func (l *leadership) run(raftTerm func() uint64, leads func(bool)) {
 	defer close(l.done)
 	defer close(l.terms)
@@ -60,7 +60,7 @@ func (l *leadership) begin(raftTerm uint64) {
 	l.epoch = max(l.epoch+1, raftTerm)
 	ctx, cancel := context.WithCancel(context.Background())
 	l.cancel = cancel
-	l.terms <- Term{Epoch: l.epoch, Ctx: ctx} // never blocks, because end has emptied the channel
+	l.terms <- Term{Epoch: l.epoch, Ctx: ctx} // never blocks, because l.end has emptied the channel
 }
 
 // end cancels the current term, and removes it from the channel if it has not been read.

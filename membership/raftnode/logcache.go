@@ -18,7 +18,7 @@ type logCache struct {
 	raft.LogStore
 
 	mu sync.RWMutex
-	// entries have consecutive indexes. The newest entry is kept even if it exceeds cacheBytes.
+	// entries holds the cached entries, whose indexes are consecutive. The newest is kept even if it exceeds cacheBytes.
 	entries []*raft.Log
 	bytes   int
 }
@@ -34,7 +34,7 @@ func (c *logCache) GetLog(index uint64, out *raft.Log) error {
 func (c *logCache) cached(index uint64) *raft.Log {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	if len(c.entries) == 0 || index-c.entries[0].Index >= uint64(len(c.entries)) { // a lower index wraps around
+	if len(c.entries) == 0 || index-c.entries[0].Index >= uint64(len(c.entries)) { // a lower index underflows
 		return nil
 	}
 	return c.entries[index-c.entries[0].Index]

@@ -16,7 +16,7 @@ type Messages struct {
 	Snapshots  uint64
 }
 
-// sentMessages holds the atomic counters from which Messages is read.
+// sentMessages counts the sent Raft requests atomically. Its method read returns the counts as a [Messages] value.
 type sentMessages struct {
 	appends, commits, heartbeats, votes, snapshots atomic.Uint64
 }

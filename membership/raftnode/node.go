@@ -57,11 +57,11 @@ type Node struct {
 	stopLoops context.CancelFunc
 	loops     sync.WaitGroup
 
-	// transferSince is when Raft began to refuse writes because of a leadership transfer, relative to opened, or 0.
+	// transferSince is when a leadership transfer began to block writes, in nanoseconds since n.opened, or 0 if none does.
 	transferSince atomic.Int64
 
-	lastLeader atomic.Pointer[lastLeader] // never nil
-	onLeader   func(id string)            // may be nil
+	lastLeader atomic.Pointer[lastLeader] // the most recent known leader; never nil
+	onLeader   func(id string)            // Config.OnLeader; may be nil
 	onLeaderMu sync.Mutex                 // serializes the calls of onLeader
 
 	shutdown    sync.Once
@@ -255,8 +255,8 @@ func (n *Node) stop(ctx context.Context) error {
 		n.loops.Wait() // a disk probe can hang in the store, just like Raft's own writes
 		stopped <- future.Error()
 	}()
-	// After a failure, Raft cannot stop until the guard releases its parked goroutines. Without a failure, none are
-	// parked, and the watchdog must keep running.
+	// After a fatal error, the guard blocks Raft's goroutines, and must release them before Raft can stop. Otherwise, the
+	// guard must stay open, so that it still detects a write that hangs during the shutdown.
 	if n.guard.failure() != nil {
 		n.guard.close()
 	}
@@ -299,7 +299,7 @@ func (n *Node) drain(ctx context.Context) {
 	}
 }
 
-// closeTransport closes a transport and its pooled connections. Raft's own Close leaves those open, also on the peers.
+// closeTransport closes a transport and its pooled connections, which Raft's own Close would leave open on both ends.
 func closeTransport(t raft.Transport) error {
 	if s, ok := t.(interface{ CloseStreams() }); ok {
 		s.CloseStreams()

@@ -10,18 +10,18 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// observedTransport is the transport that the Raft library uses. It records the responses of other servers in
-// contacts, and overlaps heartbeats on slow links.
+// observedTransport is the transport that the Raft library uses. It records the responses of other servers. On slow
+// links, it sends a heartbeat without waiting for the response to the previous one.
 type observedTransport struct {
 	raft.Transport
 	contacts *contacts
-	// slack returns by how much the current leader lease exceeds the lease with which the Raft library was started.
+	// slack returns how much longer the current leader lease is than the lease that the Raft library was started with.
 	slack func() time.Duration
-	// spacing is the shortest time between two heartbeats that overlap.
+	// spacing is the minimum interval between heartbeats to a server while an earlier one is still unanswered.
 	spacing time.Duration
 	// onFar is called when the estimated round-trip time to a server is at least farRoundTrip.
 	onFar func()
-	// campaigning reports whether this node is still a candidate in an election that began the given duration ago.
+	// campaigning reports whether an election that began the given duration ago is still running, with this node as candidate.
 	campaigning func(time.Duration) bool
 	// unplanned is the latest term in which this node has asked for votes because it had lost its leader.
 	unplanned atomic.Uint64
@@ -47,7 +47,7 @@ func (t *observedTransport) send(id raft.ServerID, target raft.ServerAddress, ar
 	if err == nil && resp.Term == args.Term {
 		t.contacts.accepted(id, args.Term, checks)
 	}
-	if isHeartbeat(args) { // the duration of other requests includes a write to the follower's disk
+	if isHeartbeat(args) { // time only heartbeats, because other requests may wait for the follower's disk
 		t.measure(id, sent, err)
 	}
 	return err
@@ -71,9 +71,9 @@ func (t *observedTransport) RequestPreVote(id raft.ServerID, target raft.ServerA
 }
 
 // askForVote retries a failed vote request for as long as the election lasts. The Raft library would wait for the next
-// election, which costs a whole timeout for each pooled connection to a server that has restarted. It would also never
-// get the vote of a server whose disk is slower than the transport's timeout, because each election needs new writes.
-// Retrying is safe, because a server gives the same response to the same candidate and term.
+// election instead, so each stale pooled connection to a restarted server would cost a whole timeout. A server whose
+// disk is slower than the transport's timeout could then never vote, because each election needs new writes. Retrying
+// is safe, because a server gives the same response to the same candidate and term.
 func (t *observedTransport) askForVote(id raft.ServerID, request func() error) error {
 	began := time.Now()
 	for try := 0; ; try++ {

@@ -39,7 +39,7 @@ type Position struct {
 	Servers []raft.Server
 }
 
-// offlineStall is how long one write of an Offline may take.
+// offlineStall is how long a disk write may take before it counts as hung, when the state of a stopped node is modified.
 const offlineStall = time.Minute
 
 // OpenOffline opens the state in dir and checks it as Open does. Its errors wrap ErrCorrupt,
@@ -110,9 +110,9 @@ func (o *Offline) Replay(machine raft.FSM) (Position, error) {
 	return p, nil
 }
 
-// BeginAnew makes the node the only server of a new cluster, whose state is that of machine at the given position. The
-// change takes effect atomically, when the new snapshot is renamed. A crash before that leaves the old state intact,
-// and after a crash later on, the next start finishes the cleanup.
+// BeginAnew makes the node the only server of a new cluster. The cluster starts from the state in machine, at the given
+// log position. The change takes effect atomically when the new snapshot is renamed into place. An earlier crash leaves
+// the old state intact; after a later crash, the next start finishes the cleanup.
 func (o *Offline) BeginAnew(machine raft.FSM, at Position, self raft.Server) error {
 	term, err := o.stable.GetUint64([]byte("CurrentTerm"))
 	if err != nil {

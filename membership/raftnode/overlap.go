@@ -16,8 +16,9 @@ const maxOverlap = 6
 // pause apart, and further if TCP has to resend a segment.
 //
 // The heartbeat is therefore sent in the background, and success is reported to the library at once, provided that the
-// server has really responded within the slack. A leader without a quorum thus steps down after the slack plus the
-// library's lease. Followers get heartbeats as often as on a LAN, whatever timings they use.
+// server has really responded within slack, the time by which the current lease exceeds the library's. A leader without
+// a quorum thus steps down when the current lease expires. Followers get heartbeats as often as on a LAN, whatever
+// timings they use.
 //
 // This is safe because the library uses the result of a heartbeat only for its lease and its quorum check, never to
 // commit an entry. Node.VerifyLeader does not rely on either.
@@ -48,7 +49,7 @@ type heartbeatResult struct {
 	err  error
 }
 
-// sendInBackground sends a heartbeat that planHeartbeat has counted. The caller may ignore the returned channel.
+// sendInBackground sends a heartbeat in a new goroutine, after planHeartbeat has allowed it. The result may be ignored.
 func (t *observedTransport) sendInBackground(id raft.ServerID, target raft.ServerAddress, args raft.AppendEntriesRequest) <-chan heartbeatResult {
 	result := make(chan heartbeatResult, 1)
 	t.mu.Lock()
@@ -66,7 +67,7 @@ func (t *observedTransport) sendInBackground(id raft.ServerID, target raft.Serve
 	return result
 }
 
-// stop returns when no heartbeat is in flight. The transport must have been closed, or be about to time out.
+// stop waits for the background heartbeats. Close the transport first, or stop blocks until they time out.
 func (t *observedTransport) stop() {
 	t.mu.Lock()
 	t.stopped = true
@@ -74,8 +75,8 @@ func (t *observedTransport) stop() {
 	t.background.Wait()
 }
 
-// planHeartbeat reports whether a server has responded within the slack, and whether to send it a heartbeat now. If it
-// has not responded, send is always true, because the caller then waits for the response.
+// planHeartbeat reports whether a server's last response is more recent than slack, and whether to send it a heartbeat
+// now. Without a recent response, send is always true, because the caller then waits for the response.
 func (c *contacts) planHeartbeat(id raft.ServerID, term uint64, slack, spacing time.Duration) (recent, send bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -48,8 +48,8 @@ type ownedSink struct {
 	store ownedSnapshots
 }
 
-// Close completes the snapshot and records its owner. It fails if the store has already pruned the snapshot because
-// those of another node appeared newer. Raft then keeps its log.
+// Close completes the snapshot and records its owner. It fails if the store has already pruned this snapshot in favor
+// of newer-looking snapshots from another node. Raft then keeps its log.
 func (s ownedSink) Close() error {
 	if err := s.SnapshotSink.Close(); err != nil {
 		return err

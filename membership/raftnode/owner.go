@@ -21,7 +21,7 @@ const (
 	snapshotKey = "SnapshotIndex"
 )
 
-// Owner is the identity that a Raft state must belong to.
+// Owner identifies the node that the stored Raft state is expected to belong to.
 type Owner struct {
 	ID string
 	// Joined is true if the node has joined a cluster, whose other servers may rely on its votes and entries.
@@ -30,8 +30,8 @@ type Owner struct {
 
 var errStateLost = errors.New("the log and the vote of this node are missing; if a disk is missing, mount it")
 
-// Exists reports whether dir holds a Raft state, and changes nothing. If it does not, the node must take a new identity.
-// stores is Config.Stores.
+// Exists reports whether dir holds a Raft state, without changing anything. A node without a state must take a new
+// identity. If stores is not nil, Exists looks there instead of for the log file.
 //
 // An operator discards a state by removing dir. If dir exists without a log, and the node has joined a cluster, the
 // log may still be recoverable, so the error wraps ErrCorrupt.
@@ -70,7 +70,7 @@ func exists(path string) (bool, error) {
 	return err == nil, nil
 }
 
-// claim checks that the stores belong to owner. It records the owner in new stores, and in those of earlier versions.
+// claim checks that the stores belong to owner. If they name no owner, being new or from an old version, it records one.
 func claim(log *guardedLog, stable *guardedStable, snaps raft.SnapshotStore, owner Owner) error {
 	recorded, err := readValue(stable.store, ownerKey)
 	if err != nil {
@@ -108,7 +108,7 @@ func readValue(store raft.StableStore, key string) ([]byte, error) {
 	return openValue([]byte(key), sealed)
 }
 
-// record stores one of this package's own keys. Unlike Set, it returns an error instead of parking the goroutine.
+// record stores one of this package's own keys. If the write fails, it returns the error, whereas Set would block.
 func (s *guardedStable) record(key string, value []byte) error {
 	return s.guard.do("store "+key, func() error { return s.store.Set([]byte(key), sealValue([]byte(key), value)) })
 }

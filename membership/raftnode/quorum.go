@@ -9,9 +9,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// VerifyLeader returns nil only if no other node had been elected in a later term when the call began. The proof is
-// that a majority of the voters in the current configuration has accepted a request of this node's term that was sent
-// after the call began. A node whose store has failed is refused at once, because Raft would never respond.
+// VerifyLeader returns nil only if no newer leader had been elected when the call began. As proof, a majority of the
+// current voters must accept a request that this node sends in its term after the call began. If the node's store has
+// failed, VerifyLeader fails at once, because Raft would never respond.
 func (n *Node) VerifyLeader(ctx context.Context) error {
 	if err := n.guard.failure(); err != nil {
 		return err

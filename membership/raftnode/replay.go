@@ -12,10 +12,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// These constants limit the time that a restart needs to replay the log. Raft takes snapshots by the number of
-// entries, but one entry can hold a thousand jobs or a whole backup, and a quiet cluster may take weeks to reach that
-// number. A snapshot is therefore also taken once Apply has used maxReplay since the last one. It waits for a lull, in
-// which Apply uses less than lullReplay per replayCheck. Under more load, Raft soon reaches its own threshold.
+// These constants limit the time that a restart needs to replay the log. Raft takes snapshots by the number of entries, but
+// one entry can hold a thousand jobs or a whole backup, and a quiet cluster may take weeks to reach that number. A snapshot
+// is therefore also taken once Apply has used maxReplay since the last one. That snapshot waits for a quiet period, in which
+// Apply uses less than lullReplay per replayCheck. Under more load, Raft soon reaches its own threshold.
 const (
 	maxReplay   = 2 * time.Second
 	replayCheck = 10 * time.Second
@@ -54,14 +54,14 @@ func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Contex
 		replay := time.Duration(f.replay.Load())
 		pause = replayCheck
 		if replay >= maxReplay && replay-before < lullReplay && !snapshot(ctx) {
-			f.replay.Store(int64(replay)) // Raft may fail after calling Snapshot, which resets the counter
+			f.replay.Store(int64(replay)) // undo the reset that the failed snapshot may have caused
 			pause = replayRetry
 		}
 		before = replay
 	}
 }
 
-// boundReplay starts a goroutine that takes snapshots to limit the replay time. stop ends it and waits for it.
+// boundReplay starts a goroutine that takes snapshots to limit the replay time. The returned function stops it.
 func (n *Node) boundReplay(fsm *timedFSM) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})

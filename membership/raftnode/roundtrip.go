@@ -53,8 +53,8 @@ func (c *contacts) measured(id raft.ServerID, took time.Duration) time.Duration 
 	return 0
 }
 
-// quorumRoundTrip returns the round trip to the farthest voter of the nearest quorum. If too few voters have been
-// measured, it returns the round trip to the farthest of those, or zero.
+// quorumRoundTrip returns the round-trip time within which enough voters respond to form a quorum. If too few voters
+// have been measured, it returns the longest measured time, or zero if there is none.
 func (c *contacts) quorumRoundTrip(servers []raft.Server, self raft.ServerID) time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()

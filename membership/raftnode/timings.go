@@ -9,12 +9,12 @@ import (
 )
 
 const (
-	// farRoundTrip is the round-trip time at which a node lengthens its timeouts without waiting for the cluster to agree.
-	// Below it, the default timings can elect a leader. It is high enough that a busy machine on a LAN does not reach it.
+	// farRoundTrip is the threshold for a slow link. From this round-trip time on, a node lengthens its timeouts without
+	// waiting for the cluster to agree. Below it, the default timings can elect a leader. Even a busy LAN stays below it.
 	farRoundTrip = 50 * time.Millisecond
-	// maxAllowance bounds how much Extend adds.
+	// maxAllowance is the most that Node.Extend adds to a timeout to allow for slow links.
 	maxAllowance = 2 * time.Second
-	// retimeRounds is the number of heartbeat rounds between checks of the agreed timings, which is one second by default.
+	// retimeRounds is how often a node recomputes its Raft timeouts, in heartbeat intervals: once a second by default.
 	retimeRounds = 8
 )
 
@@ -31,7 +31,7 @@ func (n *Node) Extend(timeout time.Duration) time.Duration {
 	return timeout + min(n.leaseSlack(), maxAllowance)
 }
 
-// leaseSlack returns by how much the current leader lease exceeds the lease with which the Raft library was started.
+// leaseSlack returns how much longer the current leader lease is than the lease that the Raft library was started with.
 func (n *Node) leaseSlack() time.Duration { return n.Timings().LeaderLease - n.timings.LeaderLease }
 
 // RoundTrip returns the round-trip time that this node needs to reach a quorum, or zero on a LAN. It is also zero
@@ -43,7 +43,7 @@ func (n *Node) RoundTrip() time.Duration {
 	return n.ownRoundTrip()
 }
 
-// ownRoundTrip returns the round trip in which this node has lately reached a quorum, or zero on a LAN.
+// ownRoundTrip returns the round-trip time that this node has recently needed to reach a quorum, or zero on a LAN.
 func (n *Node) ownRoundTrip() time.Duration {
 	if d := n.contacts.quorumRoundTrip(n.Servers(), n.id); d >= farRoundTrip {
 		return d
@@ -71,7 +71,7 @@ func (n *Node) retime() {
 		need = need.Max(n.agreed())
 	}
 	t := n.timings
-	if need != model.RaftTimingsFor(0, 0) { // Config.Timings may be shorter than the default
+	if need != model.RaftTimingsFor(0, 0) { // on a fast LAN, keep Config.Timings even if shorter than the default
 		t.Heartbeat = max(t.Heartbeat, time.Duration(need.Heartbeat))
 		t.Election = max(t.Election, t.Heartbeat, time.Duration(need.Election))
 		t.LeaderLease += t.Heartbeat - n.timings.Heartbeat

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// transportPool is the number of pooled connections per peer: enough for the overlapping heartbeats, an append and an
-	// announcement.
+	// transportPool is the number of pooled connections per peer: enough for maxOverlap concurrent heartbeats, one request
+	// with log entries and one commit notification.
 	transportPool    = maxOverlap + 2
 	transportTimeout = 2 * time.Second
 )

@@ -26,8 +26,8 @@ type logWatch struct {
 	path   string
 	owner  string
 	stable raft.StableStore
-	opened fs.FileInfo  // nil for stores in memory
-	size   atomic.Int64 // the size at a previous check; bbolt never shrinks the file
+	opened fs.FileInfo  // the log file's identity when it was opened; nil for stores in memory
+	size   atomic.Int64 // the log file's last known size; a smaller size means truncation, as bbolt never shrinks it
 }
 
 func newLogWatch(cfg Config, stable raft.StableStore) (*logWatch, error) {
@@ -104,7 +104,7 @@ func (n *Node) keepSnapshot(ctx context.Context, dir string) {
 		}
 		n.logger.Warn("the newest Raft snapshot has been deleted or damaged; taking a new one", "dir", filepath.Join(dir, snapshotDir))
 		if err := n.Snapshot(ctx); err != nil && ctx.Err() == nil {
-			_ = n.snapshots.noteFailure(err) // SnapshotError reports it
+			_ = n.snapshots.noteFailure(err) // callers see this error through Node.SnapshotError
 		}
 	}
 }

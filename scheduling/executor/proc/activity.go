@@ -12,19 +12,19 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// MaxUpdates bounds the result of Processes.Updates.
+// MaxUpdates is the maximum number of entries that one call of Processes.Updates returns.
 const MaxUpdates = 4096
 
 // Update reports the progress or the idleness of a running attempt to the cluster.
 type Update struct {
 	ID       string          `json:"id"`
 	Progress *model.Progress `json:"progress,omitempty"`
-	// Idle stays true once the attempt has been silent for its IdleAlert, so that an agent that was restarting at that
-	// time still learns of it.
+	// Idle is true if the attempt has IdleAlert set and has reached its idle timeout. It stays true afterwards, so that an
+	// agent that was restarting at that time still learns of it.
 	Idle bool `json:"idle,omitempty"`
 }
 
-// rateWindow is the shortest period over which the rate of a steady output is measured. The longest is twice that.
+// rateWindow is the minimum period over which the output rate is averaged. With steady output, the maximum is twice that.
 const rateWindow = 5 * time.Second
 
 // activity tracks the recent output of an attempt and its timing. Unlike output.mu, its lock is never held while a
@@ -33,9 +33,9 @@ type activity struct {
 	mu sync.Mutex
 	// last is when the attempt started, or when its latest write was complete.
 	last time.Time
-	// writing counts the writes in progress. A task that waits for a slow disk is not silent.
+	// writing counts the writes of output in progress. A task that is waiting for a slow disk does not count as idle.
 	writing int
-	// printed counts the bytes before masking. older and newer hold earlier counts, from which the rate is computed.
+	// printed counts the output bytes before secrets are masked. older and newer are earlier samples, for computing the rate.
 	printed      int64
 	older, newer checkpoint
 	dropped      bool
@@ -81,7 +81,7 @@ func (a *activity) endWrite(n int, now time.Time) int64 {
 	return a.printed
 }
 
-// see adds masked bytes of a stream to the tail, and searches them for progress reports.
+// see appends output, whose secrets are already masked, to the in-memory tail. It also scans stderr for progress reports.
 func (a *activity) see(s Stream, p []byte) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -154,7 +154,7 @@ func textLines(tail []byte) [][]byte {
 	return slices.DeleteFunc(lines, func(line []byte) bool { return parseProgress(line) != nil || len(bytes.TrimSpace(line)) == 0 })
 }
 
-// lastLine returns the last of the text lines of a tail, or "".
+// lastLine returns the last line of tail that is neither blank nor a progress report, or "".
 func lastLine(tail []byte) string {
 	lines := textLines(tail)
 	if len(lines) == 0 {
@@ -176,7 +176,7 @@ func (o *output) printable(line string) string {
 	return model.ActivityText(line)
 }
 
-// runningOutput returns the output of an attempt whose main process runs, or nil.
+// runningOutput returns the attempt's output and whether it has reached its idle timeout. out is nil unless it is running.
 func (a *attempt) runningOutput() (out *output, idle bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

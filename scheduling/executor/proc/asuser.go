@@ -41,7 +41,7 @@ func runAs(cred *syscall.Credential, f func(), done chan<- error) {
 		if err = own.limitedTo(cred).apply(); err == nil {
 			f()
 		}
-		if own.apply() == nil { // otherwise the thread stays locked, so the runtime terminates it
+		if own.apply() == nil { // if this fails, the thread stays locked, so the runtime terminates it
 			runtime.UnlockOSThread()
 		}
 	}
@@ -68,7 +68,7 @@ func threadRights() (r rights, err error) {
 	return r, errors.Join(err, unix.Capget(capHeader(), &r.caps[0]))
 }
 
-// limitedTo returns the rights of a user. They keep only the capabilities that are needed to change back.
+// limitedTo returns r with the IDs of cred, and with only the capabilities that are needed to switch back afterwards.
 func (r rights) limitedTo(cred *syscall.Credential) rights {
 	r.uid, r.gid, r.groups = int(cred.Uid), int(cred.Gid), nil
 	for _, group := range cred.Groups {
@@ -93,7 +93,7 @@ func (r rights) apply() error {
 	return nil
 }
 
-// accountLifetime is how long an Inspector uses the result of looking up a user.
+// accountLifetime is how long an Inspector caches the result of a user lookup.
 const accountLifetime = time.Minute
 
 // Inspector reads files with the permissions of other users. It is safe for concurrent use.
@@ -125,8 +125,8 @@ func (in *Inspector) As(user string, f func()) error {
 	return asUser(cred, f)
 }
 
-// IDs returns the user and group ID of a user (see StartRequest). Both are -1 if the user is empty or is the user that
-// this process runs as without root. It returns an error if no process could be started as that user.
+// IDs returns the uid and gid of a user (see StartRequest). Both are -1 if no switch is needed: user is empty, or this
+// process is not root and already runs as that user. IDs returns an error if no process could be started as that user.
 func (in *Inspector) IDs(user string) (uid, gid int, err error) {
 	if user == "" {
 		return -1, -1, nil

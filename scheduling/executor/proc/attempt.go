@@ -23,9 +23,9 @@ type attempt struct {
 	id     string
 	grace  time.Duration
 	dir    string
-	fenced bool // the attempt is killed if contact lapses
-	// stopAfter bounds how long the attempt continues after the last contact. admitted is the Mono time from which the
-	// attempt's age is measured.
+	fenced bool // the attempt is killed if contact with the leader is lost for too long
+	// stopAfter bounds how long the attempt continues after the last contact with the leader. admitted is when the start
+	// was accepted, in Mono nanoseconds; the attempt's age is measured from then.
 	stopAfter model.StopAfterRange
 	admitted  int64
 	note      []byte
@@ -37,18 +37,18 @@ type attempt struct {
 	log      *slog.Logger
 	out      *output
 	pipes    []*pipe
-	turn     overLimitTurn // shared by all attempts of the Manager
+	turn     overLimitTurn // serializes copying for all attempts that have exceeded their output limit
 	orphan   *orphans
 	group    *cgroup.Group // nil if the attempt has no cgroup
 	limits   cgroup.Limits
 	identity processIdentity
 	pidfd    int
-	// control is the connection to the init of an isolated attempt, in which case pid and pidfd refer to the init.
-	// verdict is the program's wait status as reported by the init.
+	// control is the connection to an isolated attempt's init process, which pid and pidfd then refer to. verdict is the
+	// wait status of the actual program, as reported by that init process.
 	control *pidns.ControlPipe
 	verdict *unix.WaitStatus
-	left    string // the note about leftover processes; see noteLeft
-	// container is true if the init is a container's monitor. failure is the monitor's reason why the container never ran.
+	left    string // the note for the result about processes that outlived the main process
+	// container is true if the forked process is a container monitor. failure is its report of why the container never ran.
 	container bool
 	failure   string
 	killer    podman.Killer
@@ -61,11 +61,11 @@ type attempt struct {
 	startedMono int64
 	timeout     *time.Timer // nil if the attempt has no timeout
 	idle        idleWatch
-	own         func()    // the owner goroutine's function; nil before the start and once it runs
-	unwatch     func()    // stops the shared goroutine of ends from waiting for this attempt
-	poll        *os.File  // wraps pidfd, so that the owner can wait on it
+	own         func()    // the body of the attempt's own goroutine; nil before the fork and once started
+	unwatch     func()    // removes this attempt from the shared goroutine that waits for exits
+	poll        *os.File  // wraps pidfd, so that the attempt's own goroutine can wait on it
 	reason      string    // why the attempt is being killed, or empty
-	termed      bool      // the first signal was sent
+	termed      bool      // the first signal to terminate the attempt has been sent
 	killAt      time.Time // when the next SIGKILL is due; valid once termed is set
 	killPause   time.Duration
 	exited      bool // the main process has exited, so kill has no effect
@@ -73,7 +73,7 @@ type attempt struct {
 	// that it finished its work.
 	interrupted bool
 	logins      []cgroup.Ref // the login sessions that the attempt has opened
-	unkillable  string       // see setUnkillable
+	unkillable  string       // the names of processes that survive SIGKILL, or empty
 	result      *Result
 }
 
@@ -88,7 +88,7 @@ func (a *attempt) kill(reason string) {
 		return
 	}
 	if a.own != nil && hasExited(a.pidfd) {
-		return // the process has already exited, and ends will notice that
+		return // the process has already exited, which the shared exit watcher will notice
 	}
 	a.reason = reason
 	a.ownLocked()
@@ -107,8 +107,7 @@ func (a *attempt) wakeLocked() {
 	_ = a.alarmLocked(past) // fails only if the process has already been reaped
 }
 
-// alarmLocked wakes the goroutine that waits for the main process at a given time; the
-// zero time means never.
+// alarmLocked sets the time at which the goroutine that waits for the main process wakes up. The zero time means never.
 func (a *attempt) alarmLocked(at time.Time) error {
 	switch {
 	case a.control != nil:
@@ -127,21 +126,21 @@ func (a *attempt) started(id processIdentity, pidfd int) {
 	a.startedAt, a.startedMono = wall(), Mono()
 }
 
-// supervise waits for the process to exit, sends any signals that are due, and returns the result. It runs in the
-// attempt's owner goroutine.
+// supervise waits for the process to exit, sends any signals that are due, and returns the result. It runs in a
+// goroutine that is dedicated to this attempt.
 func (a *attempt) supervise() *Result {
 	for !a.waitExit() && !a.endedBeforeSignal() {
 		a.act()
 	}
 	a.mu.Lock()
 	a.exited = true
-	a.interrupted = a.interrupted || a.control != nil && a.verdict == nil // only the init's status is known
+	a.interrupted = a.interrupted || a.control != nil && a.verdict == nil // the program's own status is unknown
 	a.mu.Unlock()
 	return a.wrapUp()
 }
 
-// Before an isolated attempt is killed, its init gets verdictWait to report that the program has already exited. If
-// the init itself has exited, finalVerdictWait applies, but the read then does not block.
+// verdictWait is how long to wait, before killing an isolated attempt, for its init process to report that the program has
+// already exited. finalVerdictWait applies instead if the init process has exited; that read never blocks in practice.
 const (
 	verdictWait      = time.Millisecond
 	finalVerdictWait = time.Second
@@ -170,7 +169,7 @@ func (a *attempt) endedBeforeSignal() bool {
 
 // wrapUp kills the processes that remain after the main process has exited, and returns the result.
 func (a *attempt) wrapUp() *Result {
-	verdict := a.group.Verdict() // must be read before the cgroup is removed
+	verdict := a.group.Verdict() // read OOM kills and limit hits before the cgroup is removed
 	leftErr := a.clearLeftovers()
 	r := a.collect(false)
 	r.addContainerFailure(a.failure)
@@ -290,7 +289,7 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	return r
 }
 
-// failedStart returns the result of an attempt whose program could not be executed. kind is its Result.StartFailure.
+// failedStart returns the result of an attempt whose program could not be executed. kind becomes Result.StartFailure.
 func (a *attempt) failedStart(kind, text string) *Result {
 	if masking := a.out.masking; masking != nil {
 		text = masking.set.Message(text)

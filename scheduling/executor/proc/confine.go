@@ -43,7 +43,7 @@ func enterPrivateTmp() (leave func(), err error) {
 	}
 	leave = func() {
 		defer h.close()
-		for h.enter() != nil { // fails only for lack of memory; the thread must not fork until it succeeds
+		for h.enter() != nil { // fails only for lack of memory; retry, because later forks need the host's mounts
 			<-time.After(returnPause)
 		}
 	}

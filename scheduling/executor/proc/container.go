@@ -47,9 +47,9 @@ func (m *Manager) containerGroup(req *StartRequest) (*cgroup.Group, error) {
 	return m.groups.NewNesting(req.ID, req.limits())
 }
 
-// signalContainer sends SIGTERM to the monitor, which can distinguish the container's processes from podman's. For
-// SIGKILL, it also kills the processes in the cgroup. The monitor itself is never killed, because it must remove the
-// container; all of its waits have timeouts.
+// signalContainer sends SIGTERM to the container's monitor process, which knows which processes belong to the container
+// and which to podman. For SIGKILL, it also kills the processes in the cgroup. The monitor itself is never killed,
+// because it must remove the container; all of its waits have timeouts.
 func (a *attempt) signalContainer(sig unix.Signal) {
 	if sig == unix.SIGKILL {
 		a.killer.Monitor = a.pid

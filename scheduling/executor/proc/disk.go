@@ -15,8 +15,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// The reserve is the space that output must leave free for the Raft log on the same file system. It is a fifth of the
-// file system, up to a maximum that is enough on any disk.
+// These constants define the reserve: the space that task output must leave free for the Raft log on the same file
+// system. The reserve is a fifth of the file system, up to a fixed maximum.
 const (
 	reservePart      = 5
 	maxReserveBytes  = 1 << 30
@@ -26,7 +26,7 @@ const (
 // Disk holds the capacity and the free space of a file system, as seen by unprivileged programs.
 type Disk struct {
 	Bytes, FreeBytes int64
-	// Inodes is 0 if the file system allocates inodes dynamically.
+	// Inodes and FreeInodes count all inodes and the free ones. Inodes is 0 if the file system allocates them dynamically.
 	Inodes, FreeInodes int64
 }
 
@@ -54,12 +54,12 @@ func inBytes(blocks uint64, size int64) int64 {
 	return int64(min(blocks, uint64(math.MaxInt64/max(size, 1)))) * max(size, 1) //nolint:gosec // min prevents an overflow
 }
 
-// Reserve returns the bytes and inodes that output must leave free.
+// Reserve returns the bytes and inodes that task output must leave free for the Raft log.
 func (d Disk) Reserve() (bytes, inodes int64) {
 	return min(d.Bytes/reservePart, maxReserveBytes), min(d.Inodes/reservePart, maxReserveInodes)
 }
 
-// Spare returns the free bytes and inodes that output may still use. They are negative if the reserve is in use.
+// Spare returns the free bytes and inodes that task output may still use. They are negative if less than Reserve is free.
 func (d Disk) Spare() (bytes, inodes int64) {
 	bytes, inodes = d.Reserve()
 	if d.Inodes == 0 {
@@ -68,14 +68,14 @@ func (d Disk) Spare() (bytes, inodes int64) {
 	return d.FreeBytes - bytes, d.FreeInodes - inodes
 }
 
-// Full reports whether the spare space is too small for another write or another file of output.
+// Full reports whether the space that task output may still use is too small for another write or another file.
 func (d Disk) Full() bool {
 	bytes, inodes := d.Spare()
 	return bytes < copyBytes || inodes < newInodes
 }
 
-// Wanted returns how much old output should be deleted to make room for new output. It is zero until the spare space
-// falls below a quarter of the reserve, and then enough to bring the spare space back to half of the reserve.
+// Wanted returns how much old output should be deleted to make room for new output. It is zero while Spare is at least
+// a quarter of Reserve. Below that, it is the amount that raises Spare to half of Reserve.
 func (d Disk) Wanted() (bytes, inodes int64) {
 	reservedBytes, reservedInodes := d.Reserve()
 	spareBytes, spareInodes := d.Spare()
@@ -103,27 +103,27 @@ func usedPart(all, free int64) float64 {
 // IsFull reports whether err means that a file system is full or a disk quota is exceeded.
 func IsFull(err error) bool { return errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) }
 
-// The free space is read again after this time or this amount of output. Space that other programs use between two
-// reads may therefore come out of the reserve.
+// A disk's free space is read again after roomFor, or once output has used roomBytes or roomInodes. Other programs may
+// use space in between, so output can slightly cut into the space that is reserved for the Raft log.
 const (
 	roomFor    = time.Second
 	roomBytes  = 8 << 20
 	roomInodes = 256
-	roomPart   = 8 // on a small disk, read again after this fraction of the reserve
+	roomPart   = 8 // on a small disk, read again after output has used 1/roomPart of Disk.Reserve
 	// fullFor is how long writes are refused after the disk was found full, before the free space is read again.
 	fullFor = 250 * time.Millisecond
 )
 
-// room keeps the output of all attempts from using the reserve. Every write consults it, so it reads the free space
-// only periodically, and grants writes from an allowance in between.
+// room keeps task output from using the disk space that is reserved for the Raft log. It is consulted for every write,
+// so it reads the free space only periodically, and in between deducts writes from a cached allowance.
 type room struct {
-	path string // the root of the output; if empty, there is no reserve
+	path string // the root directory of all output; if empty, no space is reserved
 
 	mu            sync.Mutex
 	until         time.Time // when the free space must be read again
-	full          error     // if not nil, writes fail with this error until the next read
-	bytes, inodes int64     // the allowance that remains until the next read
-	// These count the space that was granted but may not be written yet, which the file system still reports as free.
+	full          error     // if not nil, writes fail with this error until the free space is read again
+	bytes, inodes int64     // how much output may still use before the free space is read again
+	// pendingBytes and pendingInodes count space that was granted to unfinished writes, and may still be reported as free.
 	pendingBytes, pendingInodes int64
 }
 
@@ -192,7 +192,7 @@ func (r *room) refreshLocked(now time.Time, bytes, inodes int64) {
 	}
 }
 
-// noRoom returns the error for output that does not fit without using the reserve.
+// noRoom returns the error for output that would have to use the space that is reserved for the Raft log.
 func (d Disk) noRoom(path string, bytes bool) error {
 	reservedBytes, reservedInodes := d.Reserve()
 	free, reserved := fmt.Sprintf("%d inodes", d.FreeInodes), fmt.Sprint(reservedInodes)

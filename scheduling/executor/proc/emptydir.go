@@ -8,15 +8,15 @@ import (
 )
 
 const (
-	// emptyDir replaces a missing home as the working directory. It is empty and only root can write to it, so that a
-	// command such as "find . -delete" cannot affect files that it was not meant for.
+	// emptyDir is the working directory for a service account whose home does not exist. It is empty and only root can
+	// write to it, so that a command such as "find . -delete" cannot affect unrelated files.
 	emptyDir = "/run/rota-empty"
 	// firstUserID is the lowest uid that distributions assign to human users.
 	firstUserID = 1000
 )
 
-// isService reports whether the account is for a service, such as www-data, and may therefore have no home. If the home
-// of another user is missing, a disk is probably not mounted.
+// isService reports whether the account belongs to a service, such as www-data, which may legitimately have no home
+// directory. For any other user, a missing home probably means that a disk is not mounted.
 func (id *account) isService() bool {
 	return id != nil && id.uid != 0 && (id.uid < firstUserID || UsableShell(id.shell) != id.shell)
 }

@@ -8,21 +8,21 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// trailer matches the lines with which common runtimes and tools end any failure, and the stack traces of Go, whose frames
-// are not all indented. It has no effect on other output.
+// trailer matches the generic lines that common runtimes and tools print after any failure, such as "exit status 1". It
+// also matches whole Go stack traces, because not all of their lines are indented.
 var trailer = lazyregexp.New(`(?m)^(Node\.js v\d.*|exit status \d+|g?make(\[\d+\])?: \*\*\* \[.*|npm (ERR!|error) .*complete log.*|Execution halted|goroutine \d+ \[(?s:.*))$`)
 
-// warning matches the lines that programs print although they continue.
+// warning matches output lines that are only warnings, and so are unlikely to explain a failure.
 var warning = lazyregexp.New(`(?i)warn(ing)?\b|^\(Use .node --trace`)
 
-// failedLine matches the message with which a script of the default shell stops. Package script defines it.
+// failedLine matches the message that the default shell prints when a script line fails. Package script defines it.
 var failedLine = lazyregexp.New(`rota: (line \d+) of the script failed with status (\d+): .*`)
 
-// ErrorLine returns the line of output that is most likely to explain a failure, or "". That is the last line of stderr,
-// or else of the whole output, that has a letter and is not a trailer. Warnings, and indented lines such as the frames
-// of a stack trace, are used only if there are no others. If a script has stopped at a line, the result begins with its number.
+// ErrorLine returns the output line that most likely explains a failure, or "". It picks the last line that contains a
+// letter and is not generic, such as "exit status 1", and prefers stderr. Warnings and indented lines, such as stack
+// frames, are a last resort. If a script stopped at a failed line, the result begins with that line's number.
 //
-// The line must be masked again, because removing a terminal sequence may join the two parts of a secret.
+// The caller must mask secrets in the result again, because removing an escape sequence may join two parts of a secret.
 func (r *Result) ErrorLine() string {
 	stops := failedLine().FindAllSubmatch(r.ErrorTail, -1)
 	if len(stops) == 0 {

@@ -8,7 +8,7 @@ var (
 	ErrInvalid = errors.New("invalid request")
 	// ErrRepeated means that a live, ended or tombstoned attempt already has this ID.
 	ErrRepeated = errors.New("attempt is known already")
-	// ErrExpired means that the start request has expired, or its contact has lapsed.
+	// ErrExpired means that the start request has expired, or that the last contact with the leader is too long ago.
 	ErrExpired = errors.New("start has expired")
 	// ErrKilled means that a kill arrived before the fork.
 	ErrKilled = errors.New("killed before it started")

@@ -28,8 +28,8 @@ func (a *attempt) act() {
 	}
 }
 
-// dueLocked returns the signal that is due now, if any, and schedules the next SIGKILL. end says whether the attempt
-// is being terminated.
+// dueLocked returns the signal that is due now, if any, and schedules the next SIGKILL. No signal is due unless the
+// argument end is true, which means that the attempt is being terminated.
 func (a *attempt) dueLocked(now time.Time, end bool) (sig unix.Signal, due bool) {
 	switch {
 	case !end:
@@ -52,7 +52,7 @@ func (a *attempt) dueLocked(now time.Time, end bool) (sig unix.Signal, due bool)
 // handler has started, and would miss processes whose parents have died. The process group is signaled first and in one
 // call, so that no fork escapes. No process gets SIGTERM twice, because some programs then skip their cleanup.
 //
-// The init of an isolated attempt forwards SIGTERM in one call, and its death kills all other processes.
+// For an isolated attempt, only the init process is signaled. It forwards SIGTERM, and its death kills all other processes.
 func (a *attempt) signal(sig unix.Signal) error {
 	if sig == unix.SIGKILL {
 		a.noteKill()
@@ -188,13 +188,13 @@ func (a *attempt) reap() (status unix.WaitStatus, used unix.Rusage) {
 	return status, used
 }
 
-// ends waits for the exits of all attempts in one goroutine. Most attempts exit by themselves and leave nothing
-// behind. ends completes those in batches, with one check for orphans and one journal write per batch. Any other
-// attempt, including one that must be killed, gets its own goroutine.
+// ends is the exit watcher: one goroutine that waits for the exits of all attempts. Most attempts exit by themselves
+// and leave no processes behind. They are completed in batches, with one check for orphans and one journal write per
+// batch. Any other attempt, including one that must be killed, gets its own goroutine.
 type ends struct {
 	m     *Manager
 	watch *watch
-	// over holds the attempts whose main process has exited. Only the goroutine of watch uses it.
+	// over holds the attempts whose main process has exited and that are not completed yet. Only e.watch's goroutine uses it.
 	over []*attempt
 }
 
@@ -207,7 +207,7 @@ func newEnds(m *Manager) (e *ends, err error) {
 }
 
 // await starts the timeout of a newly started attempt and arranges for its exit to be handled. An attempt that is
-// already being killed, or that has an init, gets an owner goroutine at once.
+// already being killed, or that has an init process, gets its own goroutine at once.
 func (e *ends) await(a *attempt, timeout time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -225,7 +225,7 @@ func (e *ends) await(a *attempt, timeout time.Duration) {
 	a.ownLocked()
 }
 
-// note queues an attempt whose main process has exited for conclude, unless the attempt has an owner goroutine.
+// note queues an attempt for completion after its main process has exited, unless the attempt has its own goroutine.
 func (e *ends) note(a *attempt) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -240,7 +240,7 @@ func (e *ends) note(a *attempt) {
 	e.over = append(e.over, a)
 }
 
-// conclude completes the attempts that note has queued.
+// conclude completes the queued attempts whose main process has exited, and publishes their results.
 func (e *ends) conclude() {
 	if len(e.over) == 0 {
 		return
@@ -260,8 +260,8 @@ func (e *ends) conclude() {
 	e.m.endAll(done, results)
 }
 
-// leftNothing reports whether an attempt can be completed without blocking, and if so removes its cgroup. The main
-// process must have exited, and there must be no orphans.
+// leftNothing reports whether an attempt has no limits, output or remaining processes, and so can be completed without
+// blocking. If so, it also removes the cgroup. The main process must have exited, and there must be no orphans.
 func (a *attempt) leftNothing() bool {
 	if !a.limits.None() || slices.ContainsFunc(a.pipes, (*pipe).printed) {
 		return false
@@ -269,7 +269,7 @@ func (a *attempt) leftNothing() bool {
 	return a.group.Remove()
 }
 
-// ownLocked starts the attempt's owner goroutine, unless it is already running.
+// ownLocked moves the attempt from the shared exit watcher to a goroutine of its own, unless it already has one.
 func (a *attempt) ownLocked() {
 	if a.own == nil {
 		return

@@ -21,7 +21,7 @@ const byteOrderMark = "\xEF\xBB\xBF" // some editors write this at the start of 
 // explain turns the errno of a failed fork and exec into an actionable message. The errno does not say whether the
 // directory, the program or its interpreter is at fault. explain reads files, so it blocks if their file system hangs.
 func explain(path string, req StartRequest, err error) string {
-	// A directory that the user may not reach is reported below, together with the user.
+	// Skip permission errors here, because the message below reports them together with the user's name.
 	if st, serr := os.Stat(req.Dir); serr != nil && !errors.Is(serr, os.ErrPermission) || serr == nil && !st.IsDir() {
 		if serr == nil {
 			serr = unix.ENOTDIR

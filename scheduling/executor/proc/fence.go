@@ -15,8 +15,8 @@ func (m *Manager) Contact(_ context.Context, base int64) error {
 	return nil
 }
 
-// renewLocked advances the contact time to base. It first kills the attempts whose contact has already lapsed, so that
-// a late renewal cannot save them. A base in the future must be a mistake, and is treated as now.
+// renewLocked advances the time of the last contact with the leader to base. It first kills the attempts that have already
+// been out of contact for too long, so that a late renewal cannot save them. A base in the future is treated as now.
 func (m *Manager) renewLocked(now, base int64) {
 	m.fenceLocked(now)
 	base = min(base, now)
@@ -27,7 +27,7 @@ func (m *Manager) renewLocked(now, base int64) {
 	m.rearmLocked()
 }
 
-// rearmLocked wakes tick, so that it recomputes the time of the next lapse.
+// rearmLocked wakes the tick goroutine, so that it recomputes when the next attempt must be killed for lack of contact.
 func (m *Manager) rearmLocked() {
 	select {
 	case m.rearm <- struct{}{}:
@@ -35,16 +35,16 @@ func (m *Manager) rearmLocked() {
 	}
 }
 
-// lapse returns the monotonic time at which the attempt is killed unless contact is renewed (protocol rule 27).
+// lapse returns the Mono time at which the attempt must be killed, given the time of the last contact with the leader.
 func (a *attempt) lapse(contact int64) int64 {
 	return contact + int64(a.stopAfter.ForAge(model.Duration(contact-a.admitted)))
 }
 
-// fenceLocked kills every fenced attempt whose contact has lapsed. It returns a time before which no other attempt
-// lapses, or 0 if there is none.
+// fenceLocked kills every attempt that has been out of contact with the leader for longer than it allows. It returns
+// the earliest time at which another attempt may have to be killed, or 0 if there is none.
 //
-// Contact never decreases, and a later contact only postpones a lapse, so no attempt can expire before the cached
-// deadline. Until then the attempts are not checked, because there may be thousands and every start calls this.
+// That time is cached, and the attempts are not checked again before it, because there may be thousands and every start
+// calls fenceLocked. This is safe because the contact time only increases, which can only postpone a kill.
 func (m *Manager) fenceLocked(now int64) (next int64) {
 	if m.contact == 0 || now < m.lapse {
 		return m.lapse
@@ -65,7 +65,7 @@ func (m *Manager) fenceLocked(now int64) (next int64) {
 	return next
 }
 
-// tick runs until Close. It kills attempts whose contact lapses, and periodically reaps dead orphans.
+// tick runs until Close. It kills attempts when the leader has been out of contact for too long, and reaps dead orphans.
 func (m *Manager) tick() {
 	defer m.ticker.Done()
 	t := time.NewTimer(tickEvery)
@@ -77,7 +77,7 @@ func (m *Manager) tick() {
 		case <-m.rearm:
 		case <-t.C:
 		}
-		if time.Since(tidied) >= tickEvery { // check the time, because each renewal resets the timer
+		if time.Since(tidied) >= tickEvery { // the loop also wakes at each contact, so check the elapsed time
 			m.orphans.reap()
 			m.groups.Retry()
 			m.oom.update(Mono())
@@ -87,7 +87,7 @@ func (m *Manager) tick() {
 	}
 }
 
-// untilLapse kills the attempts whose contact has lapsed, and returns the time until the next check.
+// untilLapse kills the attempts that have been out of contact with the leader for too long, and returns when to check again.
 func (m *Manager) untilLapse() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()

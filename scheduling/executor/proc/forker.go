@@ -17,7 +17,7 @@ import (
 )
 
 // forkers is a small pool of locked OS threads that fork processes. A child gets its parent-death signal when the
-// thread that forked it exits, so the threads live until stop, which thereby also kills any remaining children.
+// thread that forked it exits, so the threads live until the pool is stopped. Stopping it kills any remaining children.
 //
 // Passing a request to such a thread and waiting for the result would wake two threads, which costs a tenth as much as the fork.
 // The threads therefore take requests (turns) from a queue without sleeping in between, and handle the results themselves.
@@ -26,16 +26,16 @@ type forkers struct {
 	size atomic.Int32
 
 	mu      sync.Mutex
-	work    *sync.Cond // signaled when a turn is queued or the pool is stopped
+	work    *sync.Cond // signaled when a request is queued or the pool is stopped
 	queue   []turn
-	idle    int    // the number of threads that are waiting for a turn
-	taken   uint64 // the number of turns taken from the queue so far
+	idle    int    // the number of threads that are waiting for a request
+	taken   uint64 // the number of requests taken from the queue so far
 	watched bool   // a check of the queue's progress is scheduled; see watchLocked
 	closed  bool
 }
 
-// turn is a queued request for a forking thread. Either run is called on such a thread, or refuse is called because
-// ctx ended or expiry passed during the wait. expiry is in Mono nanoseconds, or 0 for none.
+// turn is a queued request for a forking thread. Exactly one callback is called: run on that thread, or refuse if ctx
+// ends or expiry passes while the request is queued. expiry is in Mono nanoseconds, or 0 for none.
 type turn struct {
 	ctx    context.Context
 	expiry int64
@@ -43,7 +43,7 @@ type turn struct {
 	refuse func(error)
 }
 
-// refusal returns an error if the turn has expired or its context has ended.
+// refusal returns an error if the queued request has expired or its context has ended.
 func (t *turn) refusal() error {
 	if t.expiry != 0 && Mono() >= t.expiry {
 		return ErrExpired
@@ -65,7 +65,7 @@ type forkJob struct {
 	group *cgroup.Group
 	cred  *syscall.Credential // nil keeps this process's credentials
 	umask *int                // nil keeps this process's umask
-	// isolated makes the child the init of a new PID namespace.
+	// isolated makes the child the init process (PID 1) of a new PID namespace.
 	isolated bool
 	// outlives disables the parent-death signal, for a child that detects this process's death itself and then cleans up.
 	outlives bool
@@ -79,7 +79,7 @@ type forkJob struct {
 type forkReply struct {
 	pid     int
 	pidfd   int
-	at      int64 // when the exec was confirmed, Mono ns
+	at      int64 // when the exec was confirmed, in Mono nanoseconds
 	refused error // if not nil, the reason why no fork was attempted
 	err     error // the error of the fork or the exec
 	stray   error // if not nil, the thread could not leave the attempt's cgroup
@@ -105,8 +105,8 @@ func (f *forkers) grow() {
 	<-ready
 }
 
-// lock locks an OS thread other than the main thread, and runs turns on it. The kernel lists adopted orphans as children of
-// the main thread. Because that thread never forks, orphans can be distinguished from the attempts' main processes.
+// lock locks an OS thread other than the main thread, and serves fork requests on it. The main thread must never fork:
+// the kernel lists adopted orphans as its children, which is how they are told apart from the attempts' main processes.
 func (f *forkers) lock(ready chan<- struct{}) {
 	runtime.LockOSThread()
 	if unix.Gettid() == unix.Getpid() {
@@ -175,7 +175,7 @@ func (j *forkJob) fork() (r forkReply) {
 	return r
 }
 
-// put queues a turn. It must not be called after stop.
+// put queues a request for a forking thread. It must not be called after stop.
 func (f *forkers) put(t turn) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -186,7 +186,7 @@ func (f *forkers) put(t turn) {
 	}
 }
 
-// next waits for a turn. It returns false once the pool is stopped and the queue is empty.
+// next waits for a queued request and returns it. It returns false once the pool is stopped and the queue is empty.
 func (f *forkers) next() (t turn, more bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -204,7 +204,7 @@ func (f *forkers) next() (t turn, more bool) {
 	return t, true
 }
 
-// watchLocked schedules a check after forkerTimeout, which refuses expired turns and adds a thread if the queue is stuck.
+// watchLocked schedules a check after forkerTimeout, which refuses expired requests and adds a thread if the queue is stuck.
 func (f *forkers) watchLocked() {
 	if f.watched {
 		return
@@ -227,8 +227,8 @@ func (f *forkers) watchLocked() {
 	})
 }
 
-// checkQueue removes and returns the expired and cancelled turns. stuck is true if other turns are waiting and f.taken
-// still equals before.
+// checkQueue removes and returns the expired and cancelled requests. stuck is true if other requests are waiting and no
+// thread has taken one since f.taken had the value before.
 func (f *forkers) checkQueue(before uint64) (over []turn, stuck bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -11,10 +11,10 @@ const pullPoll = 250 * time.Millisecond
 // idleWatch is the state of an attempt's idle timeout. The lock of the attempt guards it.
 type idleWatch struct {
 	limit time.Duration
-	// alert is true if the attempt continues after the limit.
+	// alert is true if reaching the limit is only reported, instead of killing the attempt.
 	alert bool
 	timer *time.Timer
-	// pulling is true until the container of the attempt has started.
+	// pulling is true until the attempt's container has started. Time spent pulling the image does not count as idle.
 	pulling bool
 	reached bool
 }
@@ -35,11 +35,11 @@ func (a *attempt) watchIdle(req *StartRequest) {
 	})
 }
 
-// checkIdle reports whether the attempt must be stopped now.
+// checkIdle reports whether the attempt must be killed for printing nothing. It resets the timer if time remains.
 func (a *attempt) checkIdle() (stop bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.exited || a.state != Running { // the pipes may be closed
+	if a.exited || a.state != Running { // return early, because the pipes may already be closed
 		return false
 	}
 	now, w := time.Now(), &a.idle

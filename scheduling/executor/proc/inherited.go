@@ -103,7 +103,7 @@ func (m *Manager) resetOOMScore(pid int) {
 	of := filepath.Join("/proc", strconv.Itoa(pid))
 	path := filepath.Join(of, oomScore)
 	if score, err := os.ReadFile(path); err == nil && string(score) == "0\n" {
-		return // its children inherit the score of 0
+		return // the score is already 0, so its children have inherited 0 too
 	}
 	err := os.WriteFile(path, []byte("0"), 0)
 	if err != nil && !errors.Is(err, os.ErrNotExist) && !errors.Is(err, unix.ESRCH) {
@@ -112,7 +112,7 @@ func (m *Manager) resetOOMScore(pid int) {
 	}
 	threads, _ := filepath.Glob(filepath.Join(of, "task", "*", "children")) // fails only for a bad pattern
 	for _, thread := range threads {
-		children, _ := os.ReadFile(thread) // the thread may have exited
+		children, _ := os.ReadFile(thread) // ignore errors, because the thread may have exited
 		for _, child := range bytes.Fields(children) {
 			if pid, err := strconv.Atoi(string(child)); err == nil {
 				m.resetOOMScore(pid)

@@ -25,14 +25,14 @@ var errNoInit = errors.New("this program has no init process")
 // Isolation returns nil if this host can isolate attempts, or else the reason.
 func (m *Manager) Isolation() error { return m.isolation }
 
-// initJob returns the forkJob that starts an init process, which reads its order from p.
+// initJob returns the forkJob that starts an init process, which reads from p which program to run.
 func (m *Manager) initJob(p *pidns.ControlPipe) forkJob {
 	j := forkJob{path: "/proc/self/exe", argv: []string{os.Args[0], pidns.Command}, isolated: true}
 	j.attr = syscall.ProcAttr{Dir: "/", Files: append([]uintptr{m.null.Fd(), m.null.Fd(), m.null.Fd()}, p.Files()...)}
 	return j
 }
 
-// tryIsolation tests whether this host supports isolation, by starting an init in a new PID namespace and killing it.
+// tryIsolation tests whether this host supports isolation, by starting and killing a process in a new PID namespace.
 func (m *Manager) tryIsolation(ctx context.Context) error {
 	control, err := pidns.Prepare(pidns.Order{})
 	if err != nil {
@@ -70,7 +70,7 @@ func noNamespace(err error) error {
 	return fmt.Errorf("create a PID namespace: %w", err)
 }
 
-// endInit kills and reaps an init, which also kills all processes in its namespace.
+// endInit kills and reaps an init process, which also kills all other processes in its PID namespace.
 func endInit(r forkReply) {
 	_ = unix.PidfdSendSignal(r.pidfd, unix.SIGKILL, nil, 0) // fails only if the init has already exited
 	for {
@@ -80,8 +80,8 @@ func endInit(r forkReply) {
 	}
 }
 
-// isolate rewrites job so that it forks an init or a container monitor, which then starts the attempt's program. An
-// error means that the kernel is out of resources.
+// isolate rewrites job so that it forks an init process or a container monitor, which then starts the attempt's
+// program. An error means that the kernel is out of resources.
 func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	umask := -1
 	if job.umask != nil {
@@ -94,7 +94,7 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	}
 	var sealed any = order
 	if a.container {
-		order.Env = req.Env // omit the marker, because podman's per-user processes do not belong to the attempt
+		order.Env = req.Env // omit ROTA_MARK, because podman's per-user processes do not belong to the attempt
 		sealed = podman.Order{Order: order, Container: *req.Container, Attempt: a.id}
 	}
 	control, err := pidns.Prepare(sealed)
@@ -108,15 +108,16 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	of.check = job.check
 	of.attr.Files = append(job.attr.Files, control.Files()...)
 	of.attr.Env = []string{Marker + "=" + m.mark(a.id)}
-	if a.container { // the monitor has no marker either, so the next Manager lets it remove the container
+	if a.container { // without ROTA_MARK, the next Manager spares the monitor, which removes the container
 		of.argv[1], of.attr.Env, of.isolated, of.outlives = podman.Command, nil, false, true
 	}
 	*job = of
 	return nil
 }
 
-// confirm waits for an attempt's init to report whether the program started, and updates r accordingly. If the request
-// expires or the attempt is killed first, the program counts as started. Killing the init ends it in either case.
+// confirm waits for an attempt's init process to report whether the program started, and updates r accordingly. If the
+// request expires or the attempt is killed first, the program is assumed to have started; killing the init process
+// stops it if it did.
 func (m *Manager) confirm(a *attempt, req StartRequest, r forkReply) forkReply {
 	a.control.Forked()
 	switch {
@@ -149,7 +150,7 @@ func (m *Manager) confirm(a *attempt, req StartRequest, r forkReply) forkReply {
 	return r
 }
 
-// firstMessage reads the first message from the init. It gives up at expiry, or when the attempt is killed.
+// firstMessage reads the first message from the init process. It gives up at expiry, or when the attempt is killed.
 func (a *attempt) firstMessage(expiry int64) (pidns.Message, error) {
 	a.mu.Lock()
 	var err error
@@ -166,15 +167,15 @@ func (a *attempt) firstMessage(expiry int64) (pidns.Message, error) {
 	return a.control.Read()
 }
 
-// listen reads the init's messages until the program has ended or can no longer start. It returns false if the read
-// deadline passes first.
+// listen reads the messages of the init process until the program has ended or can no longer start. It returns false if
+// the read deadline passes first.
 func (a *attempt) listen() (ended bool) {
 	for {
 		msg, err := a.control.Read()
 		switch {
 		case errors.Is(err, os.ErrDeadlineExceeded):
 			return false
-		case err != nil: // io.EOF means that the init has exited
+		case err != nil: // io.EOF means that the init process has exited
 			return true
 		case msg.Kind == pidns.Ended:
 			status := unix.WaitStatus(msg.Status)
@@ -183,14 +184,14 @@ func (a *attempt) listen() (ended bool) {
 		case msg.Kind == pidns.Failed && a.container:
 			a.failure = msg.Text
 			return true
-		case msg.Kind != pidns.Started: // Started arrives here if a kill interrupted confirm
+		case msg.Kind != pidns.Started: // skip a late Started message, left unread when a kill interrupted the start
 			return true
 		}
 	}
 }
 
-// awaitInit terminates the program's leftover processes and waits for the init to exit. The kernel completes that exit
-// only after all other processes in the namespace are gone.
+// awaitInit terminates the program's leftover processes and waits for the init process to exit. The kernel completes
+// that exit only after all other processes in the namespace are gone.
 func (a *attempt) awaitInit() (err error) {
 	if a.container {
 		a.hurry() // the container is already gone, unless its monitor has died
@@ -214,7 +215,7 @@ func (a *attempt) awaitInit() (err error) {
 	}
 }
 
-// closeControlLocked closes the connection to the init of an isolated attempt.
+// closeControlLocked closes the connection to the init process of an isolated attempt.
 func (a *attempt) closeControlLocked() {
 	if a.control != nil {
 		a.control.Close()

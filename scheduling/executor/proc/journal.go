@@ -25,17 +25,17 @@ const (
 	lockPause   = 5 * time.Millisecond
 )
 
-// compactAt is the minimum size at which the journal is compacted. It must also have grown to four times journal.floor.
+// compactAt is the minimum size at which the journal is compacted. It must also have quadrupled since the last compaction.
 const compactAt = 1 << 20
 
 // record is one line of the journal. It is encoded as JSON, so that operators can read it.
 type record struct {
 	Op     string  `json:"op"`
 	ID     string  `json:"id,omitempty"`
-	Mark   string  `json:"mark,omitempty"` // value of Marker
+	Mark   string  `json:"mark,omitempty"` // the attempt's value of ROTA_MARK
 	Boot   string  `json:"boot,omitempty"`
-	At     int64   `json:"at,omitempty"`   // wall clock, Unix ns
-	Mono   int64   `json:"mono,omitempty"` // the value of Mono(), in nanoseconds
+	At     int64   `json:"at,omitempty"`   // the wall-clock time, in Unix nanoseconds
+	Mono   int64   `json:"mono,omitempty"` // the time since boot, in nanoseconds; see Mono
 	Dir    string  `json:"dir,omitempty"`
 	Note   []byte  `json:"note,omitempty"`
 	Result *Result `json:"result,omitempty"`
@@ -45,7 +45,7 @@ type record struct {
 
 // The kinds of records.
 const (
-	opStart     = "start"   // the attempt may have started
+	opStart     = "start"   // written before the fork, so the attempt may have started
 	opLogin     = "login"   // the attempt has opened the login session in Group
 	opEnd       = "end"     // the attempt has ended with Result
 	opTombstone = "decline" // the attempt will never be started

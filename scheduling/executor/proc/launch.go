@@ -19,12 +19,12 @@ type launch struct {
 	ctx context.Context // the context of the start request
 	a   *attempt
 	req StartRequest
-	job forkJob // set after the preflight
-	// program is the path of the attempt's program, even if an init is forked to run it.
+	job forkJob // what to fork; set once the program has been checked
+	// program is the path of the attempt's program, even if an init process is forked to run it.
 	program string
-	// cred is the program's user; nil means this process's own.
+	// cred holds the credentials that the program runs with, or nil to keep this process's credentials.
 	cred *syscall.Credential
-	// decided is set by whichever comes first: the end of the preflight, or a refusal because the preflight took too long.
+	// decided is set when the check of the program finishes or when the start is refused for a slow check; the first wins.
 	decided atomic.Bool
 	// answer is called exactly once: with the error if the start is refused, or with nil once a result is certain to follow.
 	answer func(error)
@@ -33,7 +33,7 @@ type launch struct {
 // startFailure wraps an error that becomes the attempt's result, instead of a refusal of the start.
 type startFailure struct{ error }
 
-// queue handles the result of the preflight. It either fails the start or queues it for a forking thread.
+// queue takes the result of checking the program (the preflight), and either fails the start or queues it for forking.
 func (l *launch) queue(f found, err error) {
 	req := &l.req
 	if err == nil && req.Isolation != "" && l.m.isolation != nil {
@@ -101,7 +101,7 @@ func (l *launch) equip() (err error) {
 	return nil
 }
 
-// fork forks the attempt's program, or its init, on the calling thread.
+// fork forks the attempt's program, or the init process that will run it, on the calling thread.
 func (l *launch) fork() {
 	if err := l.equip(); err != nil {
 		l.stop(err)
@@ -113,7 +113,7 @@ func (l *launch) fork() {
 		l.settle(r)
 		return
 	}
-	go func() { l.settle(l.m.confirm(l.a, l.req, r)) }() // do not block the forking thread on the init
+	go func() { l.settle(l.m.confirm(l.a, l.req, r)) }() // do not make the forking thread wait
 }
 
 // settle completes the start according to the result of the fork.

@@ -10,9 +10,9 @@ import (
 // maxNamed is the maximum number of process names in a message about leftover or unkillable processes.
 const maxNamed = 5
 
-// noteLeft records which processes outlived the main process, before they are killed. The note tells a user who
-// started a daemon in a job why it is not running. An attempt that was being killed anyway gets no note. Only the
-// attempt's owner goroutine may call noteLeft.
+// noteLeft records which processes outlived the main process, before they are killed. The note tells a user who started
+// a daemon in a job why it is not running. An attempt that was being killed anyway gets no note. Only the goroutine
+// that supervises the attempt may call noteLeft.
 func (a *attempt) noteLeft() {
 	a.mu.Lock()
 	asked := a.reason != ""
@@ -44,7 +44,7 @@ func (a *attempt) noteLeft() {
 	}
 }
 
-// remaining returns the PIDs of the attempt's processes. It cannot find those of an isolated attempt without a cgroup.
+// remaining returns the PIDs of the attempt's processes. For an isolated attempt, it can find them only through a cgroup.
 func (a *attempt) remaining() []int {
 	members := a.loginProcesses()
 	if a.group == nil && a.control == nil {

@@ -41,8 +41,8 @@ const (
 	startFailedOther = "other"
 )
 
-// classifyStart returns the StartFailure for an error that has occurred before the fork. A limit that the kernel refuses,
-// such as more cores than the service has, is the task's mistake, and not a lack of a cgroup.
+// classifyStart returns the Result.StartFailure value for an error before the fork. If the kernel rejects a limit, such
+// as more cores than the service has, that counts as the task's mistake and not as a missing cgroup.
 func classifyStart(err error) string {
 	if errors.Is(err, cgroup.ErrNoGroup) && !errors.Is(err, unix.EINVAL) {
 		return startLackedGroup
@@ -50,7 +50,7 @@ func classifyStart(err error) string {
 	return startFailedOther
 }
 
-// classifyFork returns the StartFailure for the error of a fork.
+// classifyFork returns the Result.StartFailure value for an error from the fork.
 func classifyFork(err error) string {
 	if errors.Is(err, unix.EOPNOTSUPP) { // clone3 returns this for a cgroup that cannot contain processes
 		return startLackedGroup
@@ -67,7 +67,7 @@ func (r *Result) LacksGroup() bool {
 	return r.StartFailure == startLackedGroup
 }
 
-// textLacksGroup is LacksGroup for a 0.5.0 supervisor, whose messages it matches.
+// textLacksGroup detects a cgroup failure from the error text, because a 0.5.0 supervisor does not set StartFailure.
 func (r *Result) textLacksGroup() bool {
 	endsWith := func(errno unix.Errno) bool { return strings.HasSuffix(r.Error, ": "+errno.Error()) }
 	if strings.HasPrefix(r.Error, "make control group") {
@@ -77,8 +77,8 @@ func (r *Result) textLacksGroup() bool {
 	return forkFailed && endsWith(unix.EOPNOTSUPP)
 }
 
-// addVerdict adds what limits have done to the result. An OOM kill fails the attempt even if its program exits with 0,
-// because a script may not notice that a part of its work is missing.
+// addVerdict records in the result whether the attempt hit its memory or process limit. An OOM kill fails the attempt
+// even if its program exits with 0, because a script may not notice that a part of its work is missing.
 func (r *Result) addVerdict(v cgroup.Verdict, l cgroup.Limits) {
 	if v.OOM && r.Outcome == model.AttemptSucceeded {
 		r.Outcome = model.AttemptFailed

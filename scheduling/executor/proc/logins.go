@@ -15,13 +15,14 @@ import (
 // loginPaths holds the locations of systemd-logind's login sessions. Through pam_systemd, a program such as su moves
 // to the cgroup of a new login session. Its command then lacks the cgroup, the session and the marker of its attempt.
 type loginPaths struct {
-	// state is the directory into which logind renames a file before it lets a login proceed.
+	// state is logind's session directory. logind renames a file into it before it lets a login proceed.
 	state string
 	// groups are patterns for the cgroups of login sessions.
 	groups []string
 }
 
-// hostLogins returns the paths for cgroup v2 and v1. Only root can stop the processes of other users' sessions.
+// hostLogins returns the paths of login sessions for cgroup v2 and v1. It returns nil unless this process runs as root,
+// because only root can kill the processes in other users' sessions.
 func hostLogins() *loginPaths {
 	if os.Geteuid() != 0 {
 		return nil
@@ -47,7 +48,7 @@ func (m *Manager) followLogins(paths *loginPaths) error {
 	}
 	seen := make(map[cgroup.Ref]bool)
 	for _, group := range paths.list() {
-		seen[group] = true // it predates every attempt, and may contain this process
+		seen[group] = true // an existing session belongs to no attempt, and may contain this process
 	}
 	m.ticker.Go(func() {
 		<-m.quit

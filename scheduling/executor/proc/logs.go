@@ -13,7 +13,7 @@ import (
 const (
 	followEvery = 100 * time.Millisecond
 	followBytes = 32 << 10
-	// maxLogRaces is the maximum number of tries of a read whose segment is deleted by rotation before it can be opened.
+	// maxLogRaces limits how often a read is tried when log rotation keeps deleting the file before it can be opened.
 	maxLogRaces = 16
 )
 
@@ -29,11 +29,11 @@ type Chunk struct {
 type Logs struct {
 	Dir string `json:"dir"`
 
-	overlay *overlay // set by Masked
+	overlay *overlay // masks secrets while reading; nil unless set by Masked
 }
 
-// OpenLogs returns the logs of an attempt's OutputDir. The directory need not exist: short output may be in a pack (see
-// [PackSuffix]), and an attempt that has printed nothing has neither.
+// OpenLogs returns a reader for the output in an attempt's OutputDir. The directory need not exist: short output may be
+// in a single file beside it (see [PackSuffix]), and an attempt that has printed nothing has no files at all.
 func OpenLogs(dir string) Logs { return Logs{Dir: dir} }
 
 // segments lists a stream's files in the order of the stream. It omits empty files: a file is created before its first

@@ -21,8 +21,8 @@ import (
 )
 
 const (
-	// tickEvery is the interval at which dead orphans are reaped. It is also the longest delay in noticing a lapse of
-	// contact after a suspend.
+	// tickEvery is the interval at which dead orphans are reaped. After a system suspend, it is also the longest delay
+	// before attempts are killed for lack of contact with the leader.
 	tickEvery = time.Second
 	// lastResort is how long End and Close wait after the final SIGKILL, in addition to their context's deadline.
 	lastResort = 2 * time.Second
@@ -32,22 +32,21 @@ const (
 type Options struct {
 	// Dir holds the journal; no other Manager may use it at the same time.
 	Dir string
-	// StopAfter is how long attempts outlive the last contact; 0 means
-	// DefaultStopAfter.
+	// StopAfter is how long attempts keep running after the last contact with the leader; 0 means DefaultStopAfter.
 	StopAfter time.Duration
 	// OnEnd, if not nil, is called once with each result. It delays the results of other attempts while it runs, and may
 	// call any method except End and Close. It is not called for the results that New recovers; use List for those.
 	OnEnd func(Result)
-	// OutputRoot is the directory that contains all output. Output leaves the reserve of that file system free (see
-	// Disk). If OutputRoot is empty, output may fill the disk.
+	// OutputRoot is the directory that contains all output. Part of its file system is kept free for the Raft log (see
+	// Disk.Reserve). If OutputRoot is empty, output may fill the disk.
 	OutputRoot string
-	// HasInit means that this executable calls pidns.Main when pidns.Wanted returns true, and likewise podman.Main.
-	// Isolation and containers require it.
+	// HasInit means that this executable can act as an init process or container monitor: it calls pidns.Main and
+	// podman.Main when started for that purpose. Isolation and containers require it.
 	HasInit bool
 	// Logger receives the problems that cannot be returned to a caller. If it is nil, they are discarded.
 	Logger *slog.Logger
 
-	logins      *loginPaths   // overrides the host's paths in tests
+	logins      *loginPaths   // overrides the host's login session paths in tests
 	killTimeout time.Duration // replaces cgroup.KillTimeout for attempts in tests
 }
 
@@ -64,7 +63,7 @@ type Manager struct {
 
 	journal  *journal
 	forkers  *forkers
-	confined *forkers // the threads that have no_new_privs set, which is permanent
+	confined *forkers // forking threads that have no_new_privs set, which cannot be undone
 	orphans  *orphans
 	watch    *watch // waits for output on the attempts' pipes
 	ends     *ends
@@ -73,8 +72,8 @@ type Manager struct {
 	null     *os.File
 
 	preflights   preflights
-	touch        func(path, dir string) // reads a program during the preflight; tests may replace it
-	hasInit      bool                   // see Options
+	touch        func(path, dir string) // reads a program before the fork, to detect a hung disk; tests replace it
+	hasInit      bool                   // this executable can act as an init process or container monitor
 	isolation    error                  // why attempts cannot be isolated, or nil if they can
 	oomProtected bool                   // this process has a negative OOM score adjustment
 	nss          *nss
@@ -82,14 +81,14 @@ type Manager struct {
 	turn    overLimitTurn
 	room    *room          // limits the disk space that output uses
 	running sync.WaitGroup // counts the attempts that are admitted and have not ended
-	rearm   chan struct{}  // wakes tick when the contact time changes
+	rearm   chan struct{}  // wakes the tick goroutine when contact changes
 	quit    chan struct{}
 	ticker  sync.WaitGroup
 
 	mu       sync.Mutex
 	attempts map[string]*attempt
-	contact  int64 // the latest contact in Mono nanoseconds, or 0 if there was none
-	lapse    int64 // no attempt lapses before this Mono time; 0 if unknown
+	contact  int64 // the last contact with the leader in Mono nanoseconds, or 0 if none
+	lapse    int64 // no attempt is killed for lost contact before this Mono time; 0 if unknown
 	ending   bool  // End was called, so new attempts are refused
 	closed   bool
 }
@@ -135,7 +134,7 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 	return m, nil
 }
 
-// open acquires the Manager's system resources. release frees them, even if open has failed partway.
+// open acquires the Manager's system resources. Call m.release to free them, even if open has failed partway.
 func (m *Manager) open(ctx context.Context, dir string) (err error) {
 	if err := supported(); err != nil {
 		return err
@@ -365,7 +364,7 @@ func (m *Manager) await(ctx context.Context) error {
 		m.running.Wait()
 		close(gone)
 	}()
-	// A stop calls End and then Close. Waiting twice for an unkillable process would only delay the restart.
+	// A shutdown calls End and then Close. Do not wait for unkillable processes in both, which would delay a restart.
 	if !m.onlyUnkillable() {
 		select {
 		case <-gone:

@@ -16,7 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// markMasked creates a file that tells readers that the output is already masked. If that fails, they mask it again.
+// markMasked creates a file that tells readers that secrets are already masked. If that fails, readers mask them again.
 func (o *output) markMasked() {
 	if o.masking != nil {
 		_ = os.WriteFile(filepath.Join(o.dir, outputfs.MaskedFile), nil, 0o640)
@@ -27,7 +27,7 @@ func (o *output) markMasked() {
 // set KeepExact and the stream contained a secret, and only until the agent has reported the attempt.
 type Exact struct {
 	Chunk
-	// Secrets are the secrets of the request that occur in the chunk.
+	// Secrets lists the secrets from the start request that occur in the unmasked data.
 	Secrets []string `json:"secrets"`
 }
 
@@ -45,7 +45,7 @@ func exactCipher(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// encodeExact returns the content of the exact file. key may be nil.
+// encodeExact encodes unmasked output for storage in a file. It encrypts the result with key, unless key is nil.
 func encodeExact(exact *Exact, key []byte) ([]byte, error) {
 	encoded, err := json.Marshal(exact)
 	if err != nil || key == nil {
@@ -73,12 +73,12 @@ func decodeExact(encoded, key []byte) (*Exact, error) {
 	return file.Exact, json.Unmarshal(encoded, file.Exact)
 }
 
-// masking masks the secrets of one attempt in its output. The lock of the output guards it.
+// masking replaces the secrets in one attempt's output. It is guarded by output.mu.
 type masking struct {
 	secrets []string
 	set     *mask.Set
 	streams map[Stream]*mask.Stream
-	// exact holds at least the last keep bytes of the standard output, unmasked.
+	// exact holds the unmasked end of the standard output. It is trimmed occasionally to its last m.keep bytes.
 	exact Chunk
 	keep  int
 	key   []byte
@@ -89,7 +89,7 @@ type masking struct {
 // hiddenNotice replaces the output of a sensitive attempt.
 const hiddenNotice = "(the output is hidden because the task has sensitive = true)\n"
 
-// newMasking returns nil for a request that has nothing to mask.
+// newMasking returns the state for masking a request's secrets in its output, or nil if there is nothing to mask.
 func newMasking(req *StartRequest) *masking {
 	set := mask.New(req.Secrets)
 	if req.Sensitive {
@@ -102,7 +102,7 @@ func newMasking(req *StartRequest) *masking {
 	return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, key: req.ExactKey, streams: streams}
 }
 
-// write calls emit with the masked bytes of p that can be stored now.
+// write masks the secrets in p and passes the result to emit. Bytes that may begin a secret are held back.
 func (m *masking) write(s Stream, p []byte, emit func([]byte)) {
 	if s == Stdout && m.keep > 0 {
 		if len(m.exact.Data) >= 4*m.keep { // trim only occasionally, to limit the cost of copying
@@ -118,7 +118,7 @@ func (m *masking) write(s Stream, p []byte, emit func([]byte)) {
 	}
 }
 
-// flush calls emit with the bytes of a stream that were held back.
+// flush calls emit with the bytes of a stream that were held back because they might have begun a secret.
 func (m *masking) flush(s Stream, emit func([]byte)) {
 	if !m.hidesAll {
 		m.streams[s].Flush(emit)
@@ -139,7 +139,7 @@ func (m *masking) trimExact() {
 	}
 }
 
-// storeExact writes the exact file, if masking has changed a standard output that later tasks read.
+// storeExact saves the unmasked end of the standard output, if later tasks read it and masking has changed it.
 func (m *masking) storeExact(dir string) error {
 	if m.keep == 0 || dir == "" || !m.changedStdout() {
 		return nil
@@ -151,7 +151,7 @@ func (m *masking) storeExact(dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o750); err != nil { // packed output has no directory
+	if err := os.MkdirAll(dir, 0o750); err != nil { // short output is kept in one file, so dir may not exist
 		return err
 	}
 	return os.WriteFile(filepath.Join(dir, outputfs.ExactFile), encoded, 0o600)
@@ -180,8 +180,8 @@ func (e *Exact) Tail(n int) Chunk {
 	return Chunk{Offset: e.Offset + int64(skip), Data: e.Data[skip:]}
 }
 
-// removeExact deletes the exact file of an output directory, and the directory if it held nothing else. If that fails,
-// they are removed with the output.
+// removeExact deletes the file with the unmasked output from dir, and dir itself if it is then empty. If that fails,
+// both are deleted later with the rest of the output.
 func removeExact(dir string) {
 	if os.Remove(filepath.Join(dir, outputfs.ExactFile)) == nil {
 		_ = syscall.Rmdir(dir)
@@ -211,7 +211,7 @@ type overlay struct {
 	growing func() bool
 }
 
-// overwrite masks a chunk in place. It also reads the bytes around the chunk, because a secret may cross either end.
+// overwrite masks secrets in a chunk in place. It also reads the surrounding bytes, because a secret may cross either end.
 func (l Logs) overwrite(s Stream, c Chunk) (Chunk, error) {
 	stored, growing := OpenLogs(l.Dir), l.overlay.growing()
 	from := max(c.Offset-mask.MaxPattern, 0)

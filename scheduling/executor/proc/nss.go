@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	nssTimeout = 2 * time.Second // shorter than the usual time until a start expires
+	nssTimeout = 2 * time.Second // limits a user lookup; shorter than a start's usual expiry
 	nssKill    = time.Second     // the extra wait for a killed getent to exit, which may also hang
 	// nssFresh is how long the result of a lookup is cached.
 	nssFresh = 5 * time.Second
-	// maxNSSWaiting is how many of the maxPreflights checks may wait for a slow directory service.
+	// maxNSSWaiting limits how many starts may wait for a slow directory service, so that others can still be checked.
 	maxNSSWaiting = 64
 	maxNSSBytes   = 1 << 20 // limits one response; a user may be in 65,536 groups
 	maxNSSAnswers = 1024

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// oomWindow is how long after an OOM kill its attempt may end. Freeing much memory and stopping the attempt's other
-	// processes both take time.
+	// oomWindow is the longest time between an OOM kill and the end of the attempt that it is attributed to. Freeing much
+	// memory and stopping the attempt's other processes both take time.
 	oomWindow = 30 * time.Second
 	// ExitKilled is the exit code with which a shell reports that its command got SIGKILL.
 	ExitKilled = 128 + int(unix.SIGKILL)
@@ -27,7 +27,7 @@ type oomKills struct {
 
 	mu        sync.Mutex
 	counted   int64
-	unmatched []int64 // when each kill was noticed, Mono ns
+	unmatched []int64 // when each OOM kill without a known attempt was noticed, in Mono nanoseconds
 }
 
 // update notices new kills, and forgets those that are older than oomWindow.
@@ -40,7 +40,7 @@ func (k *oomKills) update(now int64) {
 	}
 }
 
-// explain adds an OOM kill to a result, if one matches.
+// explain marks a result as out of memory if the attempt died of SIGKILL and an unattributed OOM kill occurred meanwhile.
 func (k *oomKills) explain(r *Result, limits cgroup.Limits) {
 	killed := r.Outcome == model.AttemptFailed && (r.Signal == "SIGKILL" || r.ExitCode == ExitKilled)
 	if !killed || r.OOM || limits.Memory != 0 {

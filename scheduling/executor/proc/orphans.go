@@ -24,22 +24,22 @@ type orphans struct {
 	// mu prevents reaping while the list is read, because the kernel may then skip an entry.
 	mu     sync.Mutex
 	blank  map[procKey]time.Time // when each orphan was first seen with an empty environment
-	marked map[procKey]string    // the last known value of Marker for each orphan
+	marked map[procKey]string    // the last known value of ROTA_MARK for each orphan
 	env    []byte
 
 	quick, full *sharedScan
 }
 
-// processIdentity identifies the processes of one attempt. Only the attempt's owner goroutine uses it.
+// processIdentity identifies the processes of one attempt. Only the goroutine that supervises the attempt uses it.
 type processIdentity struct {
 	session int
-	mark    string // value of Marker
+	mark    string // the attempt's value of ROTA_MARK
 	// known holds the processes already attributed to the attempt, so that they are recognized after their parents die.
 	known map[procKey]bool
 }
 
-// blankTimeout is how long a process with an empty environment is assumed to be in the middle of an exec, before it
-// counts as belonging to no attempt. An exec is quick, but a busy machine may preempt it.
+// blankTimeout is how long an orphan with an empty environment is assumed to be in the middle of an exec. After that,
+// it counts as belonging to no attempt. An exec is quick, but a busy machine may preempt it.
 const blankTimeout = 100 * time.Millisecond
 
 func newOrphans() (*orphans, error) {
@@ -148,8 +148,8 @@ func (o *orphans) left(id *processIdentity) (yes, unsure bool) {
 	return len(s.sessions[id.session]) > 0 || len(s.marks[id.mark]) > 0 || s.holdsAny(id.known), s.unsure
 }
 
-// members returns every live process of the attempt: its session, the orphans
-// that belong to it, the additional processes, and the descendants of all these.
+// members returns every live process of the attempt: the processes in its session, its orphans, any that the caller
+// passes in additional, and all their descendants.
 func (o *orphans) members(id *processIdentity, additional ...procStat) ([]procStat, error) {
 	s := o.full.get(o.scanAll)
 	if s.err != nil {

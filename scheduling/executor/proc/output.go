@@ -43,7 +43,7 @@ type output struct {
 
 	mu        sync.Mutex
 	out, errs streamFiles
-	// pack holds the segments while the output is short. It is nil if they are files in dir.
+	// pack is the single file that holds all segments while the output is short. It is nil if they are separate files in dir.
 	pack      *outputfs.Writer
 	total     int64 // the number of bytes printed, after masking
 	truncated bool
@@ -53,11 +53,11 @@ type output struct {
 	unstored atomic.Pointer[string]
 }
 
-// streamFiles are the segments of one stream, oldest first. The last one is being written if room is not 0.
+// streamFiles tracks the files (segments) of one stream, oldest first. The last one is being written if s.room is not 0.
 type streamFiles struct {
 	name   Stream
 	starts []int64
-	f      *os.File // nil while the output is a pack
+	f      *os.File // the open last segment; nil while all output is in the single pack file
 	room   int64    // the number of bytes that still fit into the last segment
 	end    int64    // the length of the stream so far
 	marker marker
@@ -90,7 +90,7 @@ func (o *output) write(s *streamFiles, p []byte) (over bool) {
 	return o.activity.endWrite(len(p), time.Now()) > o.limit
 }
 
-// keep adds masked bytes to the tail and to the files.
+// keep adds output, whose secrets are already masked, to the in-memory tail and to the files.
 func (o *output) keep(s *streamFiles, p []byte) {
 	o.total += int64(len(p))
 	o.activity.see(s.name, p)
@@ -177,7 +177,8 @@ func (o *output) append(s *streamFiles, p []byte) (int, error) {
 	return len(p), nil
 }
 
-// A new file needs an inode and a block, and so may each of its parent directories, of which older agents create four.
+// newInodes and newBytes are the space to reserve for a new output file: one inode and one block for the file, and for
+// each of up to four new parent directories, which is the depth that older agents use.
 const (
 	newInodes = 5
 	newBytes  = newInodes * 4096
@@ -231,7 +232,7 @@ func createExclusive(path string) (*os.File, error) {
 // dropOldest deletes the oldest segment of the stream that has more segments. That stream has at least four, so the
 // segment that is being written is never deleted.
 func (o *output) dropOldest() error {
-	if o.pack != nil { // segments cannot be deleted from a pack
+	if o.pack != nil { // a single segment cannot be deleted from the combined pack file
 		if err := o.unpack(); err != nil {
 			return err
 		}
@@ -243,7 +244,7 @@ func (o *output) dropOldest() error {
 	o.truncated = true
 	o.activity.noteDropped()
 	path := filepath.Join(o.dir, segmentName(s.name, s.starts[0]))
-	_ = os.Remove(path + outputfs.TimesSuffix) // most segments have no file of marks
+	_ = os.Remove(path + outputfs.TimesSuffix) // most segments have no timestamp file
 	err := os.Remove(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -263,12 +264,12 @@ func (o *output) closeFiles() {
 			s.f = nil
 		}
 	}
-	if err != nil && o.err == nil { // some file systems report a full disk here
+	if err != nil && o.err == nil { // some file systems report a full disk only on close
 		o.err, o.truncated = err, true
 	}
 }
 
-// finishMasking stores the bytes that were held back, and the exact file.
+// finishMasking stores the bytes that masking has held back, and saves the unmasked end of stdout if later tasks need it.
 func (o *output) finishMasking() {
 	for _, s := range []*streamFiles{&o.out, &o.errs} {
 		o.masking.flush(s.name, func(masked []byte) { o.keep(s, masked) })

@@ -22,7 +22,7 @@ type OutputFile struct {
 	Stream Stream
 	// Start is the offset in the stream at which the segment begins.
 	Start int64
-	// Times is true for the file with the times of the segment.
+	// Times is true if this file holds the segment's timestamps instead of its output.
 	Times    bool
 	Size     int64
 	Modified time.Time
@@ -35,20 +35,20 @@ func (f OutputFile) segment() outputfs.Segment {
 	return outputfs.Segment{Stream: string(f.Stream), Start: f.Start, Times: f.Times}
 }
 
-// ParseOutputFile returns the fields that follow from a file's name. ok is false for any other file.
+// ParseOutputFile derives an OutputFile's fields from its file name. ok is false if name is not that of an output file.
 func ParseOutputFile(name string) (f OutputFile, ok bool) {
 	s, ok := outputfs.ParseSegment(name)
 	return OutputFile{Name: name, Stream: Stream(s.Stream), Start: s.Start, Times: s.Times}, ok
 }
 
-// Files lists the files of the output, ordered by name, whether they are in a directory or in a pack. The list is empty
-// if there is neither.
+// Files lists the output files by name, whether they are in a directory or combined in a single pack file. The list is
+// empty if there is no output.
 func (l Logs) Files() ([]OutputFile, error) {
 	return l.list(func(OutputFile) bool { return true })
 }
 
-// list returns the wanted files from the pack, or else from the directory. A pack may replace the directory during the
-// listing, so list checks for a pack again afterwards.
+// list returns the output files that wanted accepts, from the combined pack file or else from the directory. A pack may
+// replace the directory during the listing, so list checks for a pack again afterwards.
 func (l Logs) list(wanted func(OutputFile) bool) (files []OutputFile, err error) {
 	pack, err := outputfs.ReadPack(l.Dir)
 	if pack == nil && err == nil {
@@ -94,13 +94,13 @@ func listDir(dir string, wanted func(OutputFile) bool) (files []OutputFile, err 
 	return files, err
 }
 
-// openFile is an open output file from a directory or a pack. It stays readable if the output is packed or unpacked.
+// openFile is an open output file. It stays readable if the output moves between a directory and a combined pack file.
 type openFile interface {
 	io.ReaderAt
 	io.Closer
 }
 
-// packedFile is an openFile whose content has been read from a pack.
+// packedFile is an openFile whose content has been read into memory from a combined pack file.
 type packedFile struct{ *bytes.Reader }
 
 func (packedFile) Close() error { return nil }
@@ -115,7 +115,7 @@ func (l Logs) open(s outputfs.Segment) (openFile, error) {
 		if err == nil {
 			return file, nil
 		}
-		pack, _ = outputfs.ReadPack(l.Dir) // a pack may just have replaced the directory
+		pack, _ = outputfs.ReadPack(l.Dir) // a combined pack file may just have replaced the directory
 	}
 	if pack == nil {
 		return nil, err

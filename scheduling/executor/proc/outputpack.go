@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// maxMarkLine is an upper bound for the length of a line in a file of marks.
+// maxMarkLine is an upper bound for the length of a line in a segment's timestamp file.
 const maxMarkLine = 48
 
 // beginPack makes the output start in a single pack file instead of a directory. Call it before the first write.
@@ -18,7 +18,7 @@ func (o *output) beginPack() {
 	}
 }
 
-// unpack moves the output from its pack to its directory, and opens the segments that are not full.
+// unpack moves the output from the single pack file to separate files in its directory, and reopens unfinished segments.
 func (o *output) unpack() error {
 	const bytes, inodes = outputfs.MaxPack + newBytes, newInodes + 2*segmentsPerAttempt
 	if err := o.room.take(bytes, inodes); err != nil {
@@ -44,8 +44,8 @@ func (o *output) unpack() error {
 	return nil
 }
 
-// WritePack stores finished output as the pack of an output directory, and removes the files that it replaces from that
-// directory. data has the content of each file by name. It returns an error if they exceed about 32 KiB in total.
+// WritePack combines the finished output files of dir into a single pack file, and deletes the originals. data maps
+// each file name to its content. WritePack returns an error if the files exceed about 32 KiB in total.
 func WritePack(dir string, files []OutputFile, data map[string][]byte) error {
 	var pack outputfs.Pack
 	for _, f := range files {

@@ -15,10 +15,10 @@ import (
 // time by which the preceding bytes were printed. The bytes after the last mark use the segment's modification time,
 // so a program that prints everything at once needs no second file.
 const (
-	// markEvery is the longest period of output that one mark covers.
+	// markEvery is the resolution of output timestamps: the longest period of output that shares one timestamp.
 	markEvery = 100 * time.Millisecond
-	// A segment may have freeMarks marks plus one for every bytesPerMark bytes, up to maxMarks. Beyond that, its
-	// timestamps become less precise.
+	// A segment may have freeMarks timestamps, plus one for every bytesPerMark bytes of output, up to maxMarks. Beyond
+	// that, its timestamps become less precise.
 	freeMarks    = 1024
 	bytesPerMark = 256
 	maxMarks     = 1 << 15
@@ -27,14 +27,14 @@ const (
 	fileClockLag = 10 * time.Millisecond
 )
 
-// marker tracks the marks of the segment that is being written.
+// marker tracks the timestamps (marks) of the segment that is being written.
 type marker struct {
-	// first and last are the times of the writes since the last mark.
+	// first and last are the times of the earliest and the latest write since the last stored timestamp.
 	first, last time.Time
 	count       int64
 }
 
-// mark stores a mark if one is due. It must be called before each write to a segment.
+// mark stores a timestamp for the preceding output if one is due. It must be called before each write to a segment.
 func (o *output) mark(s *streamFiles, now time.Time) {
 	m, start := &s.marker, s.starts[len(s.starts)-1]
 	if s.end == start {
@@ -47,7 +47,7 @@ func (o *output) mark(s *streamFiles, now time.Time) {
 	m.last = now
 }
 
-// storeMark appends a mark to a segment's file of marks. It ignores failures, because the next mark then covers those bytes.
+// storeMark appends m to a segment's timestamp file. It ignores failures, because the next timestamp covers the same bytes.
 func (o *output) storeMark(segment outputfs.Segment, m Mark) {
 	const block = 4096
 	if o.room.take(block, 1) != nil {
@@ -73,7 +73,7 @@ type Mark struct {
 	Time time.Time
 }
 
-// Marks returns, in order, the marks of all segments that overlap the byte range [from, to).
+// Marks returns, in order, the timestamps of all segments that overlap the byte range [from, to).
 func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 	segs, err := l.segments(s)
 	var marks []Mark
@@ -94,7 +94,7 @@ func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 	return marks, err
 }
 
-// timesOf returns the file of marks of a segment, or as much of it as can be read. Most segments have none.
+// timesOf returns the content of a segment's timestamp file, or as much as can be read. Most segments have no such file.
 func (l Logs) timesOf(segment OutputFile) []byte {
 	times := segment.segment()
 	times.Times = true

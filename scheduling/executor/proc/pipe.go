@@ -19,11 +19,11 @@ type overLimitTurn chan struct{}
 // copyBuffers is a pool of buffers that are held only during a copy, so that silent programs use none.
 var copyBuffers = sync.Pool{New: func() any { return new([copyBytes]byte) }}
 
-// pipe copies one stream of an attempt to its output. The shared watch monitors it until the program first writes, and
-// a dedicated goroutine copies from then on. This process also keeps the write end open, because an EOF before the end
-// of the attempt would only cause a useless wake-up.
+// pipe copies one stream of an attempt to its output. A shared epoll goroutine monitors it until the program first
+// writes, and a dedicated goroutine copies from then on. This process also keeps the write end open, because an EOF
+// before the end of the attempt would only cause a useless wake-up.
 type pipe struct {
-	fd     int // the read end; -1 once r owns it
+	fd     int // the read end; -1 once the file p.r has taken it over
 	w      int // the write end, which the program inherits
 	to     *output
 	stream *streamFiles
@@ -69,7 +69,7 @@ func (p *pipe) begin(w *watch) {
 	}
 }
 
-// ready starts the copying goroutine. The watch calls it when the pipe becomes readable.
+// ready starts the copying goroutine. The shared epoll goroutine calls it when the pipe becomes readable.
 func (p *pipe) ready() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -104,7 +104,7 @@ func (p *pipe) copy() {
 		err := raw.Read(func(fd uintptr) bool {
 			if over {
 				if !p.hasUnread() {
-					return false // do not wait for the turn without data, because the wait counts as activity
+					return false // lock only if there is data, because waiting resets the idle time
 				}
 				endTurn := p.awaitTurn()
 				defer endTurn()
@@ -114,7 +114,7 @@ func (p *pipe) copy() {
 			over = over || exceeded
 			return !again
 		})
-		if err != nil { // finish has set an expired deadline
+		if err != nil { // p.finish has interrupted the read with an expired deadline
 			_ = raw.Control(func(fd uintptr) { p.drain(int(fd)) })
 			return
 		}
@@ -124,15 +124,15 @@ func (p *pipe) copy() {
 	}
 }
 
-// awaitTurn acquires overLimitTurn and returns a function that releases it. The wait counts as a write in progress, so
-// that the attempt does not appear idle while another attempt's write stalls.
+// awaitTurn acquires the lock that attempts over their output limit share, and returns a function that releases it. The
+// wait counts as a write in progress, so that the attempt does not appear idle while another attempt's write stalls.
 func (p *pipe) awaitTurn() (end func()) {
 	p.to.activity.beginWrite()
 	taken := false
 	select {
 	case p.turn <- struct{}{}:
 		taken = true
-	case <-p.finished: // the end of an attempt must not wait for another attempt
+	case <-p.finished: // proceed without the lock, so that another attempt cannot delay this one's end
 	}
 	return func() {
 		if taken {
@@ -142,8 +142,8 @@ func (p *pipe) awaitTurn() (end func()) {
 	}
 }
 
-// chunk copies the data of one read to the output. over means that the output limit is exceeded, and again means that
-// the pipe is empty. Otherwise, n is 0 at the end of the stream.
+// chunk reads once from the pipe and copies the data to the output. The result over is true if the output limit is
+// exceeded, and again is true if the pipe was empty. If again is false and n is 0, the stream has ended.
 func (p *pipe) chunk(fd int) (n int, over, again bool) {
 	buf := copyBuffers.Get().(*[copyBytes]byte)
 	defer copyBuffers.Put(buf)

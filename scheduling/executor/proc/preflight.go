@@ -14,28 +14,28 @@ import (
 )
 
 const (
-	// maxPreflights limits the number of concurrent preflights, each of which may hang.
+	// maxPreflights limits how many programs are being checked before their fork at the same time. Each check may hang.
 	maxPreflights = 256
-	// slowPreflight is how long a preflight may run before its starts begin to monitor their expiry and context. Almost
-	// all preflights finish sooner, which saves a timer for each start.
+	// slowPreflight is how long the check of a program may run before the waiting starts watch their expiry and context.
+	// Almost all checks finish sooner, which saves a timer for each start.
 	slowPreflight = 5 * time.Millisecond
 )
 
-// lookup holds the fields of a request that its preflight depends on.
+// lookup holds the request fields that determine the check before the fork. Starts with equal fields can share a check.
 type lookup struct {
 	program, dir, path, user string
 	optionalDir              bool
 }
 
-// found is the result of a preflight.
+// found is the result of looking up a request's program, working directory and user before the fork.
 type found struct {
 	path string              // the path of the program
 	dir  string              // the working directory
-	who  *account            // nil to run as this process's user
+	who  *account            // the user to run as, or nil for this process's user
 	cred *syscall.Credential // nil to keep this process's credentials
 }
 
-// preflights holds the preflights that have not begun yet, and the starts that wait for each.
+// preflights holds the checks of programs that have not begun yet, and the start requests that wait for each check.
 type preflights struct {
 	mu      sync.Mutex
 	waiting map[lookup][]*launch
@@ -47,8 +47,8 @@ type preflights struct {
 // wait for the collection. A hung preflight blocks only its own goroutine, and the start is refused at its expiry.
 // Read errors are left for the exec to report.
 //
-// Starts of the same program often arrive together, as shards and scripts do. They share a preflight if it has not
-// begun yet, so its result is never stale. They then also reach the forking threads together, and wake them only once.
+// Requests to start the same program often arrive together. They share a check only if it has not begun yet, so its
+// result is never stale. They then also reach the forking threads together, and wake them only once.
 func (m *Manager) preflight(l *launch) {
 	of := lookup{l.req.Argv[0], l.req.Dir, searchPath(l.req.Env), l.req.User, l.req.OptionalDir}
 	p := &m.preflights
@@ -59,7 +59,7 @@ func (m *Manager) preflight(l *launch) {
 	}
 }
 
-// runPreflight runs one preflight, and passes the result to each waiting start that has not been refused meanwhile.
+// runPreflight checks one program, and passes the result to each waiting start that has not been refused meanwhile.
 func (m *Manager) runPreflight(of lookup) {
 	m.preflights.mu.Lock()
 	starts := m.preflights.waiting[of]

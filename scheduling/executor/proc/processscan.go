@@ -8,8 +8,8 @@ import (
 // processScan is the indexed result of one scan of the processes. It is shared between callers and immutable.
 type processScan struct {
 	orphans map[procKey]bool
-	marks   map[string][]procStat // the orphans, by their value of Marker
-	// unsure is true if an orphan has an empty environment, and may be in the middle of an exec.
+	marks   map[string][]procStat // the orphans, keyed by their value of ROTA_MARK
+	// unsure is true if an orphan cannot be attributed yet, because its environment is empty as in the middle of an exec.
 	unsure bool
 	// sessions holds the orphans by session ID. After scanAll, sessions, pids and children index all processes of the host.
 	sessions map[int][]procStat
@@ -18,7 +18,7 @@ type processScan struct {
 	err      error
 }
 
-// scanOrphans reads the orphans only.
+// scanOrphans scans only the orphans that this process has adopted, which is cheaper than scanning the whole host.
 func (o *orphans) scanOrphans() *processScan {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -55,7 +55,7 @@ func (o *orphans) scanAll() *processScan {
 	return s
 }
 
-// markOf returns an orphan's value of Marker. The value is cached, because an exec may erase it. The caller must hold o.mu.
+// markOf returns an orphan's value of ROTA_MARK. It is cached, because an exec may erase it. The caller must hold o.mu.
 func (o *orphans) markOf(p procStat) (mark string, unsure bool) {
 	if mark := o.marked[p.key()]; mark != "" {
 		return mark, false
@@ -121,7 +121,7 @@ const (
 // than the call, and hundreds of concurrent calls need only two scans.
 type sharedScan struct {
 	turn chan struct{} // a lock that the scanning caller holds
-	rest time.Time     // the earliest start of the next scan; guarded by turn
+	rest time.Time     // the earliest start of the next scan; guarded by the lock s.turn
 
 	mu   sync.Mutex
 	next *pendingScan // the scan that has not begun yet, or nil

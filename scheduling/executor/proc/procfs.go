@@ -109,8 +109,7 @@ func processes() ([]procStat, error) {
 	return out, nil
 }
 
-// maxEnvironBytes bounds how much of a process's environment is searched for
-// the marker.
+// maxEnvironBytes limits how many bytes of a process's environment are searched for ROTA_MARK.
 const maxEnvironBytes = 256 << 10
 
 // markerOf returns the value of Marker in a process's environment. blank means that the environment is empty or
@@ -122,7 +121,7 @@ func markerOf(pid int, buf []byte) (mark string, blank bool) {
 	}
 	for kv := range bytes.SplitSeq(buf[:n], []byte{0}) {
 		if v, ok := bytes.CutPrefix(kv, []byte(Marker+"=")); ok {
-			mark = string(v) // use the last value, because the Manager appends the marker
+			mark = string(v) // use the last value, because the Manager appends its own at the end
 		}
 	}
 	return mark, false

@@ -11,10 +11,10 @@ import (
 // searched, because later tasks read it as data.
 const progressMarker = "::progress "
 
-// maxProgressLine is how many bytes of such a line are read.
+// maxProgressLine is the maximum number of bytes that are read from a "::progress" line.
 const maxProgressLine = 512
 
-// splitProgress splits a line without its end into the parts of "::progress 42.5% message" or "::progress 3/7 message".
+// splitProgress parses a line, without its newline, of the form "::progress 42.5% message" or "::progress 3/7 message".
 // total is nil for a percentage. It does not allocate, because a task may print millions of such lines.
 func splitProgress(line []byte) (done, total, message []byte, ok bool) {
 	rest, marked := bytes.CutPrefix(line, []byte(progressMarker))
@@ -29,7 +29,7 @@ func splitProgress(line []byte) (done, total, message []byte, ok bool) {
 	return done, total, message, isDecimal(done) && (!isFraction || isDecimal(total) && bytes.ContainsAny(total, "123456789"))
 }
 
-// maxDecimal bounds the length of a number, so that it is finite.
+// maxDecimal limits the length of a number in a progress report, so that parsing it cannot yield infinity.
 const maxDecimal = 32
 
 // isDecimal reports whether text consists of digits and at most one decimal point.
@@ -63,7 +63,7 @@ func parseProgress(line []byte) *model.Progress {
 type progressScanner struct {
 	// midLine is true if the stream so far ends inside a line.
 	midLine bool
-	// line is the beginning of the current line, if that line may be a report.
+	// line holds the current line so far, if that line may be a progress report.
 	line []byte
 	// latest is the latest line that is a valid report.
 	latest []byte
@@ -91,7 +91,7 @@ func (s *progressScanner) scan(data []byte) {
 	}
 }
 
-// skip returns data from the next line that begins with the first character of the marker.
+// skip advances data to the next line that may be a progress report, judging by its first byte. It returns nil if none is.
 func (s *progressScanner) skip(data []byte) []byte {
 	for from := 0; ; {
 		i := bytes.IndexByte(data[from:], progressMarker[0])

@@ -5,7 +5,7 @@ import "cmp"
 // Recorders makes a [Recorder] for each attempt whose output does not come from a process of this node.
 type Recorders struct{ room *room }
 
-// NewRecorders returns recorders that leave the usual free space on the file system of root.
+// NewRecorders returns a Recorders whose output leaves space free for the Raft log on the file system of root.
 func NewRecorders(root string) *Recorders { return &Recorders{room: &room{path: root}} }
 
 // Recorder stores output in the same form, and within the same limits, as the output of a process. It is not safe for
@@ -23,7 +23,7 @@ func (r *Recorders) New(dir string, limit int64, secrets []string) *Recorder {
 // Hide makes the recorder store a notice instead of the output. Call it before the first write.
 func (r *Recorder) Hide() { r.out.masking = newMasking(&StartRequest{Sensitive: true}) }
 
-// Pack has the effect of [StartRequest.PackOutput]. Call it before the first write.
+// Pack makes the recorder keep short output in a single file instead of a directory. Call it before the first write.
 func (r *Recorder) Pack() { r.out.beginPack() }
 
 // Write appends text to standard output. A failure to store it is reported by MissingOutputReason and Finish.

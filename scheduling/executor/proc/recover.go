@@ -30,7 +30,7 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 		}
 		a.end(m.restartedResult(rec))
 		err := m.journal.append(record{Op: opEnd, ID: id, Dir: rec.Dir, Result: a.result})
-		if IsFull(err) { // the next New derives the same result from the start record
+		if IsFull(err) { // not fatal: after a restart, the same result is derived from the start record
 			m.log.Warn("the disk is full, so the supervisor cannot save that its last stop interrupted an attempt; free some space; it saves that when the service next starts",
 				"attempt", id, "error", err)
 		} else if err != nil {
@@ -41,7 +41,8 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 	return nil
 }
 
-// awaitSurvivors ends each held attempt once its processes are gone. After Close, the next Manager continues the wait.
+// awaitSurvivors ends each attempt of the previous Manager once its unkillable processes are gone. It returns at Close,
+// and the next Manager continues the wait.
 func (m *Manager) awaitSurvivors(search *survivors, held map[*attempt]record) {
 	for len(held) > 0 {
 		select {

@@ -41,7 +41,7 @@ func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)
 	m.preflight(l)
 }
 
-// admit registers an attempt under its ID, or refuses the start. From then on, a kill or a lapse of contact affects it.
+// admit registers an attempt under its ID, or refuses the start. Once registered, the attempt can be killed.
 func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	stopAfter := model.StopAfterRange{Lower: model.Duration(cmp.Or(req.StopAfter, m.stopAfter)), Upper: model.Duration(req.StopAfterUpper)}
 	a := &attempt{
@@ -81,7 +81,7 @@ func (m *Manager) retract(a *attempt) {
 	a.abandon()
 	m.groups.Discard(a.group)
 	if err := m.journal.append(record{Op: opForget, ID: a.id}); err != nil {
-		// The next Manager would list the attempt as killed. That is safe, because it only means that it may have started.
+		// The next Manager would list the attempt as killed. That is safe, because that result only says "may have started".
 		m.log.Warn("cannot delete the supervisor's record of an attempt that never started; after a restart of the service, it may be listed as killed", "attempt", a.id, "error", err)
 	}
 	m.remove(a)
@@ -123,7 +123,7 @@ func (a *attempt) openPipes(cred *syscall.Credential) error {
 	return nil
 }
 
-// abandon closes the pipes and the init connection of an attempt that did not start.
+// abandon closes the pipes of an attempt that did not start, and the connection to its init process, if any.
 func (a *attempt) abandon() {
 	for _, p := range a.pipes {
 		p.close()

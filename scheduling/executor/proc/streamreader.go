@@ -14,7 +14,7 @@ type StreamReader struct {
 	logs   Logs
 	stream Stream
 	file   openFile
-	// open describes the segment that file refers to, with its size at the time when it was opened.
+	// open describes the segment that is currently open in r.file, including its size when it was opened.
 	open OutputFile
 }
 
@@ -32,7 +32,7 @@ func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err erro
 	return r.readOpen(buf, offset)
 }
 
-// readOpen is Read within the open segment.
+// readOpen is like Read, but reads only from the segment that is already open.
 func (r *StreamReader) readOpen(buf []byte, offset int64) (at int64, n int, err error) {
 	at = max(offset, r.open.Start)
 	n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.end()-at)], at-r.open.Start)

@@ -16,14 +16,14 @@ import (
 // survivorPause is the time between two scans for the processes that the previous Manager left behind.
 const survivorPause = 5 * time.Millisecond
 
-// survivors finds the processes of the previous Manager's attempts, which it identifies by their Marker values
-// (marks). A process belongs to an attempt if it is in one of the attempt's cgroups, shares a session with a process
-// that has the attempt's mark, or descends from such a process.
+// survivors finds the processes that the previous Manager's attempts left behind. Each attempt is identified by its
+// mark, the value of ROTA_MARK. A process belongs to an attempt if it is in one of the attempt's cgroups, shares a
+// session with a process that has the attempt's mark, or descends from such a process.
 type survivors struct {
 	marks  map[string]bool
-	first  int64 // the earliest start, Mono ns
+	first  int64 // when the earliest of the attempts started, in Mono nanoseconds
 	groups map[cgroup.Ref]string
-	// known holds the processes found so far, because a process that is exiting has no environment.
+	// known maps the processes found so far to their ROTA_MARK, which can no longer be read once a process is exiting.
 	known map[procKey]string
 	// timeout is how long killAll waits for the processes to end.
 	timeout time.Duration
@@ -40,7 +40,7 @@ func newSurvivors(boot string, open map[string]record, records []record, timeout
 	return s
 }
 
-// killAll kills the survivors, and returns the PIDs of those that remain after the timeout, by mark.
+// killAll kills the previous Manager's processes. It returns the PIDs that remain after the timeout, keyed by ROTA_MARK.
 func (s *survivors) killAll(ctx context.Context) (map[string][]int, error) {
 	if len(s.marks) == 0 {
 		return nil, nil
@@ -68,8 +68,8 @@ func (s *survivors) killAll(ctx context.Context) (map[string][]int, error) {
 	}
 }
 
-// marksOf returns the marks of the open attempts, and their earliest start time. It ignores attempts from before a
-// reboot, which have no processes, and damaged records with an empty mark, which would match unrelated processes.
+// marksOf returns the ROTA_MARK values of the unfinished attempts, and their earliest start time. It ignores attempts from
+// before a reboot, which have no processes, and damaged records with an empty value, which would match unrelated ones.
 func marksOf(boot string, open map[string]record) (marks map[string]bool, first int64) {
 	marks, first = make(map[string]bool), math.MaxInt64
 	for _, rec := range open {
@@ -84,8 +84,8 @@ func marksOf(boot string, open map[string]record) (marks map[string]bool, first 
 // architecture that Go runs on.
 const ticksPerSecond = 100
 
-// kill sends SIGKILL to the survivors once, and returns their PIDs by mark. unsure means that a process which is young
-// enough to be a survivor shows no environment, as in the middle of an exec.
+// kill sends SIGKILL once to the previous Manager's processes, and returns their PIDs keyed by ROTA_MARK. unsure means
+// that a recently started process could not be attributed, because its environment is empty as during an exec.
 func (s *survivors) kill() (left map[string][]int, unsure bool, err error) {
 	all, err := processes()
 	if err != nil {

@@ -35,8 +35,8 @@ type Processes interface {
 	// ReasonCancelled, Timeout for ReasonTimeout and ReasonIdle, and Killed for any other reason. Only the first reason
 	// counts. Killing an ended attempt has no effect. Kill returns ErrUnknown for an unknown ID.
 	Kill(ctx context.Context, id, reason string) error
-	// Contact records that the leader confirmed this node's attempts at base, in Mono nanoseconds. It never moves the
-	// contact time back, and does not save an attempt whose contact lapsed before the call.
+	// Contact records that the leader confirmed this node's attempts at the time base, in Mono nanoseconds. It never moves
+	// the contact time back. An attempt that has already been out of contact for too long is still killed.
 	Contact(ctx context.Context, base int64) error
 	// Tombstone records that the attempt will never be started here, so that any later Start fails with ErrRepeated. List
 	// returns the note, also to a later agent. Tombstone fails with ErrRepeated, ErrJournal, ErrInvalid or ErrClosed.
@@ -48,8 +48,8 @@ type Processes interface {
 	Forget(ctx context.Context, ids ...string) error
 	// Activity describes the recent output of a running attempt, or returns ErrUnknown. It never blocks on a disk.
 	Activity(ctx context.Context, id string) (model.Activity, error)
-	// Updates lists the running attempts that have reported progress or have reached their IdleAlert. If there are
-	// more than MaxUpdates, each call returns an arbitrary part. It does not wait for a disk.
+	// Updates lists the running attempts that have reported progress or have raised an idle alert. If there are more than
+	// MaxUpdates, each call returns an arbitrary subset. It never blocks on a disk.
 	Updates(ctx context.Context) ([]Update, error)
 }
 
@@ -100,13 +100,13 @@ type StartRequest struct {
 	Grace time.Duration `json:"grace,omitempty"`
 	// Expiry is the time from which the start is refused; 0 means none.
 	Expiry int64 `json:"expiry,omitempty"`
-	// ContactBase is the time of the last contact with the leader when the start was decided. It also counts as a call of
-	// Contact. If it is 0, the attempt is never killed for a lapse of contact.
+	// ContactBase is the time of the last contact with the leader before the start was decided. Start records it as
+	// Contact does. If it is 0, the attempt is never killed for lack of contact.
 	ContactBase int64 `json:"contact_base,omitempty"`
-	// StopAfter is the minimum time for which the attempt continues after the last contact; 0 means Options.StopAfter.
+	// StopAfter is how long the attempt continues, at least, after the last contact with the leader; 0 means Options.StopAfter.
 	StopAfter time.Duration `json:"stop_after,omitempty"`
-	// StopAfterUpper, if it exceeds StopAfter, lets the attempt continue after the last contact for as long as it had
-	// already run by then, up to this bound.
+	// StopAfterUpper, if it exceeds StopAfter, gives older attempts more time. After the last contact with the leader, an
+	// attempt may continue for as long as it had already run, but for at most StopAfterUpper.
 	StopAfterUpper time.Duration `json:"stop_after_upper,omitempty"`
 	// OutputDir is the absolute path of this attempt's own output directory, which is created at the first write. If it
 	// is empty, only the tail is kept.
@@ -119,7 +119,7 @@ type StartRequest struct {
 	Secrets []string `json:"secrets,omitempty"`
 	// KeepExact is how many bytes at the end of the standard output must remain available unmasked; see [Exact].
 	KeepExact int `json:"keep_exact,omitempty"`
-	// ExactKey is the AES key that encrypts the bytes of KeepExact. Without it, they are stored unencrypted.
+	// ExactKey is the AES key that encrypts the unmasked output kept for KeepExact. If it is nil, that output is not encrypted.
 	ExactKey []byte `json:"exact_key,omitempty"`
 	// Sensitive replaces all output with a notice. KeepExact still applies.
 	Sensitive bool `json:"sensitive,omitempty"`
@@ -131,10 +131,10 @@ const (
 	ReasonTimeout   = "timeout"   // StartRequest.Timeout has passed
 	ReasonIdle      = "idle"      // StartRequest.IdleTimeout has passed without output
 	ReasonLost      = "lost"      // the Raft log no longer assigns this attempt to the node
-	ReasonFenced    = "fenced"    // contact with the leader has lapsed
+	ReasonFenced    = "fenced"    // the leader has been out of contact for too long
 	ReasonExpired   = "expired"   // the exec was confirmed after StartRequest.Expiry
 	ReasonClosed    = "closed"    // the Manager was closed
-	ReasonRestarted = "restarted" // the process of the attempt's Manager died
+	ReasonRestarted = "restarted" // the process that ran the attempt's Manager died
 )
 
 // Result is how an attempt ended.
@@ -182,7 +182,7 @@ const (
 type Status struct {
 	ID    string `json:"id"`
 	State State  `json:"state"`
-	// PID is the process ID and session ID of the running main process, or of the init if the attempt is isolated.
+	// PID is the process ID, and also the session ID, of the running main process, or of an isolated attempt's init process.
 	PID         int    `json:"pid,omitempty"`
 	StartedAt   int64  `json:"started_at,omitempty"`
 	StartedMono int64  `json:"started_mono,omitempty"`
@@ -195,7 +195,7 @@ type Status struct {
 	Result *Result `json:"result,omitempty"`
 }
 
-// hasInit reports whether the request needs an init or a container monitor, which is a child that runs this executable.
+// hasInit reports whether the program is started through a helper: an init process or a container monitor.
 func (r *StartRequest) hasInit() bool { return r.Isolation != "" || r.Container != nil }
 
 // maxIDBytes limits the length of an attempt's ID, and thereby the length of the Marker value.

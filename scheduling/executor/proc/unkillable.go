@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// noteKill reports the processes that are still alive killTimeout after the first SIGKILL. The attempt's owner
-// goroutine calls it before each SIGKILL.
+// noteKill records the time of the first SIGKILL. Once killTimeout has passed since then, it marks the remaining
+// processes as unkillable. It is called before each SIGKILL, by the goroutine that supervises the attempt.
 func (a *attempt) noteKill() {
 	if a.firstKill.IsZero() {
 		a.firstKill = time.Now()

@@ -26,8 +26,9 @@ type account struct {
 	groups            []uint32 // the supplementary groups
 }
 
-// findUser resolves "name", "uid", "name:gid" or "uid:gid". A uid without an account requires a gid, because a guessed group
-// could grant unintended access. If the host's files lack the user, findUser calls elsewhere, unless spec is "uid:gid".
+// findUser resolves "name", "uid", "name:gid" or "uid:gid". A uid without an account requires a gid, because a guessed
+// group could grant unintended access. If the host's files lack the user, it calls the function elsewhere,
+// unless spec is "uid:gid".
 func findUser(spec string, elsewhere func(who string) (*account, error)) (*account, error) {
 	who, group, explicit := strings.Cut(spec, ":")
 	id, err := knownUser(who)
@@ -169,8 +170,8 @@ func (id *account) variables() []string {
 	return []string{"HOME=" + id.home, "LOGNAME=" + id.name, "SHELL=" + UsableShell(id.shell), "USER=" + id.name}
 }
 
-// UsableShell returns a login shell, or /bin/sh if that shell only refuses logins. Programs such as flock run their
-// commands with $SHELL.
+// UsableShell returns shell, or /bin/sh if shell is empty or only refuses logins, like nologin. This matters because
+// programs such as flock run their commands with $SHELL.
 func UsableShell(shell string) string {
 	if shell == "" || slices.Contains([]string{"nologin", "false", "true"}, filepath.Base(shell)) {
 		return defaultShell

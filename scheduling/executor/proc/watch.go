@@ -25,7 +25,7 @@ func newWatch(after func()) (*watch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("watch descriptors: %w", err)
 	}
-	if err := unix.SetNonblock(fd, true); err != nil { // lets the Go runtime's poller wait for it
+	if err := unix.SetNonblock(fd, true); err != nil { // non-blocking mode lets the Go runtime poll the descriptor
 		unix.Close(fd)
 		return nil, fmt.Errorf("watch descriptors: %w", err)
 	}
@@ -95,7 +95,7 @@ func (w *watch) run() {
 		}
 		for i := range events[:n] {
 			e := &events[i]
-			if f := w.take(uint64(uint32(e.Pad))<<32 | uint64(uint32(e.Fd))); f != nil { //nolint:gosec // reassembles the key from add
+			if f := w.take(uint64(uint32(e.Pad))<<32 | uint64(uint32(e.Fd))); f != nil { //nolint:gosec // reassembles the 64-bit key
 				f()
 			}
 		}

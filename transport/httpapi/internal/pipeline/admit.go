@@ -16,8 +16,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// Admitted returns a handler that serves a request only if its caller has the role, and is within the limits of its
-// token. It counts and logs the refusals, including those of h.
+// Admitted returns a handler that calls h only if the caller has the required role and is within its token's limits. It
+// counts and logs refused requests, including requests that h itself refuses.
 func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		admitted, err := a.admit(w, r, need)
@@ -100,7 +100,7 @@ func (a *Pipeline) rateOf(caller *auth.Caller, token *model.Token) int {
 	return cmp.Or(token.Rate, a.Store.Settings().TokenRate)
 }
 
-// Take acquires one of slots for a request. A caller that is not an admin may hold only a share of the slots.
+// Take acquires a slot for a request from a concurrency limit. A non-admin caller may hold only a share of the slots.
 func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), err error) {
 	if caller := auth.CallerOf(r); caller.Limited() {
 		return a.shares.Take(slots, caller.Subject())
@@ -108,8 +108,8 @@ func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), er
 	return slots.Take()
 }
 
-// View returns the current state as the caller of a request may see it. A handler must use it, and not the store,
-// for everything that it looks up or returns before it has checked the caller's right to a namespace.
+// View returns the current state, restricted to what the request's caller may see. Until a handler has checked the
+// caller's access to a namespace, it must read all data through this view instead of directly from the store.
 func (a *Pipeline) View(r *http.Request) *fsm.View {
 	return auth.CallerOf(r).View(a.Store.Read())
 }

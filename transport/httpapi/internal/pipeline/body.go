@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// LimitBodies makes an admitted request with a large body wait for a slot before that body is read.
+// LimitBodies limits how many requests with large bodies are served at once. Others wait before their body is read.
 func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		size := r.ContentLength
@@ -34,8 +34,8 @@ func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	}
 }
 
-// OnlySmallBodies limits the request body to limits.SmallBody, for routes that need no more. These requests take no
-// body slot, so neither a long stream nor an unauthenticated caller can occupy one.
+// OnlySmallBodies limits the request body to limits.SmallBody, for routes that need no more. Such requests do not count
+// against the limit on concurrent large bodies, so long streams and unauthenticated callers cannot exhaust it.
 func OnlySmallBodies(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if r.ContentLength != 0 {
@@ -57,8 +57,8 @@ func withHead(r *http.Request, head []byte) *http.Request {
 	return &whole
 }
 
-// Parsing waits for a parser slot and then calls parse. Parsers are limited because evaluating even a short job file
-// can take a lot of memory.
+// Parsing calls parse, after waiting if too many requests are already parsing. The limit exists because evaluating even
+// a short job file can take a lot of memory.
 func (a *Pipeline) Parsing(r *http.Request, parse func()) error {
 	release, err := a.awaitSlot(r, a.Limits.Parsers)
 	if err != nil {

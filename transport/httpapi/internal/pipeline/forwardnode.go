@@ -36,8 +36,8 @@ func Target(r *http.Request) (addr string, ok bool) {
 	return "", false
 }
 
-// PassTo forwards a request for output to the node that stores it, at the internal URL held. If that node is
-// unreachable or lacks the output, PassTo writes no response and returns ErrNodeGone or model.ErrNotFound.
+// PassTo forwards a request for an attempt's output to the node that stores it; held is the internal URL to request. If
+// that node is unreachable or lacks the output, PassTo writes no response and returns ErrNodeGone or model.ErrNotFound.
 func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.Slots, node *model.Node, held *url.URL) error {
 	release, err := a.Take(r, limit)
 	if err != nil {
@@ -124,7 +124,7 @@ func Ended(ctx context.Context, r *http.Request, err error) error {
 	case ctx.Err() == nil:
 		return err
 	case r.Context().Err() == nil:
-		return context.Cause(ctx) // sent to the client, or aborts a response that has begun
+		return context.Cause(ctx) // the client gets this error, unless the response has begun and is aborted
 	default:
 		Cut(r)
 		return nil

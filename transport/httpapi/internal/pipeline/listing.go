@@ -13,14 +13,14 @@ import (
 
 // Listing describes a table of the state that is served page by page, in the order of its keys.
 type Listing[Row, Item any] struct {
-	// Rows yields the table, in the order of its keys unless Unsorted is set.
+	// Rows yields the rows of the table. They must be sorted by key unless Unsorted is set.
 	Rows     func(*fsm.View) iter.Seq[*Row]
 	Unsorted bool
 	// Keep selects the rows to list. If it is nil, all rows are listed.
 	Keep func(*Row) bool
-	// Key returns the same number of parts for every row, including the zero value.
+	// Key returns the parts of a row's sort key. Their number must be the same for every row, including a zero Row.
 	Key func(*Row) []string
-	// Namespaced means that the request selects a namespace, which is the first part of a key.
+	// Namespaced means that the first part of each key is a namespace, by which the request can filter the rows.
 	Namespaced bool
 	// Item returns the API representation of a row, and the index of the row's last change for [Reply.Newest].
 	Item func(*fsm.View, *Row) (Item, uint64)

@@ -25,7 +25,7 @@ type Cluster interface {
 	IsLeader() bool
 	// AwaitFounded waits until the first leader has finished setting up a new cluster.
 	AwaitFounded(ctx context.Context)
-	// NoLeader is described at health.Cluster.
+	// NoLeader reports since when this node has known no leader, and why it is in no cluster. It is zero if a leader is known.
 	NoLeader() health.NoLeader
 	// ReadIndex returns a log index that covers every write acknowledged before the call. It must be called on the leader, which
 	// reads its commit index and then confirms its leadership with a quorum. An error wraps transport.ErrNoLeader or ctx.Err().

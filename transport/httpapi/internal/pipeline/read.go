@@ -27,8 +27,8 @@ func (v Views) Index() uint64 { return v.Watch.Index() }
 // Reply is the result of a read.
 type Reply struct {
 	Body any
-	// Newest is the highest modification index in Body. Dated is true if every change to Body raises that index. In that
-	// case, nothing has changed unless Newest is greater than the client's index.
+	// Newest is the log index of the latest change to anything in Body. Dated is true if every change to Body raises
+	// Newest, so that a blocking read can detect changes just by comparing Newest with the client's index.
 	Newest uint64
 	Dated  bool
 }
@@ -36,7 +36,7 @@ type Reply struct {
 // Reader computes the response to a read. A blocking request calls it again after each change.
 type Reader func(v Views) (Reply, error)
 
-// Read returns the handler for a GET route. It calls parse once to validate the request and obtain its Reader.
+// Read returns the handler for a GET route. The handler calls parse once to validate a request and obtain its Reader.
 func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		q := r.URL.Query()
@@ -76,7 +76,7 @@ func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handl
 	}
 }
 
-// evaluate waits until the read may begin (see turn), runs it, and returns the encoded result.
+// evaluate runs a read and returns the encoded result. A request for a large page may first have to wait for others.
 func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte, index uint64, err error) {
 	release, err := a.turn(r, b)
 	if err != nil {
@@ -101,7 +101,7 @@ func (a *Pipeline) Replayed(ctx context.Context) error {
 	return a.cfg.Cluster.Replayed(ctx)
 }
 
-// replayWait is how long a read waits for a node that has just started.
+// replayWait is how long a read waits for a newly started node to catch up with the log.
 const replayWait = 5 * time.Second
 
 // confirm waits until this node's store reflects every write that was acknowledged before the call.
@@ -163,7 +163,7 @@ func (a *Pipeline) views(caller *auth.Caller) Views {
 	return Views{caller.View(watch), caller.View(a.Store.Read())}
 }
 
-// await repeats a read until its result may have changed since the index after, or until ctx ends.
+// await repeats a read until its result may have changed since the client's log index (after), or until ctx ends.
 func (a *Pipeline) await(ctx context.Context, caller *auth.Caller, read Reader, after uint64) (Reply, uint64, error) {
 	// woken is set if the result may have changed, even though Reply.Newest does not show it.
 	woken := false
@@ -175,14 +175,14 @@ func (a *Pipeline) await(ctx context.Context, caller *auth.Caller, read Reader, 
 		}
 		moved := v.Index() > after && !result.Dated
 		changed := a.changed(ctx, v.Watch, result.Dated, moved)
-		// A result without modification indexes may have changed since the client's index. Send it rather than block.
+		// If the result cannot show whether it changed since the client's index, send it rather than risk blocking.
 		woken = !result.Dated && ((moved && !changed) || (changed && v.Index() >= after))
 	}
 }
 
-// changed waits until data that was read through v changes, and reports whether it did. It returns false when ctx
-// ends. It also returns false after a short pause if moved is set, which means that the store is already past the
-// client's index, and, unless dated is set, when the store's index advances without such a change.
+// changed waits until data that was read through v changes, and reports whether it did. It returns false when ctx ends.
+// If moved is set (the store is already past the client's index), it waits only briefly. Unless dated is set (see
+// Reply), it also returns false when the store's index advances without changing that data.
 func (a *Pipeline) changed(ctx context.Context, v *fsm.View, dated, moved bool) bool {
 	limit := a.Limits.Recheck
 	if moved {
@@ -206,7 +206,7 @@ func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 	return v.Wait(short) == nil
 }
 
-// Question returns the handler for a GET route whose response depends on the current time, and so cannot be watched.
+// Question returns the handler for a GET route whose response depends on the current time, so changes cannot be watched.
 func (a *Pipeline) Question(answer func(r *http.Request, s *report.State) (any, error)) respond.Handler {
 	return a.Read(func(r *http.Request) (Reader, error) {
 		return func(v Views) (Reply, error) {

@@ -29,7 +29,7 @@ func newRefusals() *refusals {
 	}}
 }
 
-// add counts a refusal, and reports false if the code is not that of a refusal.
+// add counts a refused request under its error code. It returns false, and counts nothing, for other error codes.
 func (f *refusals) add(code string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()

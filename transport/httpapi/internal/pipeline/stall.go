@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	// stallPiece is the number of bytes that a client must accept within each write timeout.
+	// stallPiece is the chunk size for large responses. A client must accept each chunk within the write timeout.
 	stallPiece = 32 << 10
-	// maxUnsent is the total size of unsent responses above which the server counts as crowded. See unsent.
+	// maxUnsent limits the total bytes of unsent responses. Above it, stalled clients are dropped sooner and large reads wait.
 	maxUnsent = 32 << 20
-	// crowdedStall replaces limits.ReadStall while the server is crowded. It is long enough for a client to drain the
-	// socket buffers, during which the server sees no progress.
+	// crowdedStall is the shorter write timeout that applies while more than maxUnsent bytes are unsent. It is long enough
+	// for a client to drain the socket buffers, during which the server sees no progress.
 	crowdedStall = 10 * time.Second
 )
 
@@ -27,10 +27,12 @@ type stallWriter struct {
 	ctl    *http.ResponseController
 	limit  time.Duration
 	unsent *unsent
-	large  bool // true during a large write; changed only while unsent does not list w
+	// large is true during a write of more than stallPiece bytes. It needs no lock, because other goroutines read it only
+	// between unsent.add and unsent.remove.
+	large bool
 
 	mu    sync.Mutex
-	moved time.Time // when the write of the latest piece began
+	moved time.Time // when the latest chunk began to be written; the timeout counts from here
 	own   bool      // the handler sets deadlines itself
 }
 
@@ -46,7 +48,7 @@ func (w *stallWriter) extend() {
 	w.setDeadline()
 }
 
-// adjust recomputes the deadline of the write in progress, after the server has become or ceased to be crowded.
+// adjust recomputes the deadline of the write in progress, after the total of unsent bytes has crossed its limit.
 func (w *stallWriter) adjust() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -107,12 +109,12 @@ func (w *stallWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 // client that keeps reading is never disconnected.
 type unsent struct {
 	limit   int
-	crowded atomic.Bool // written only while mu is held
+	crowded atomic.Bool // true while total exceeds limit; written only while mu is held
 
 	mu      sync.Mutex
 	total   int
 	answers map[*stallWriter]struct{}
-	room    chan struct{} // closed when the server is no longer crowded
+	room    chan struct{} // closed when total is within the limit again
 }
 
 func newUnsent(limit int) *unsent {
@@ -151,7 +153,7 @@ func (u *unsent) grow(n int) {
 	} else {
 		close(u.room)
 	}
-	u.crowded.Store(crowded) // must precede adjust, which reads it
+	u.crowded.Store(crowded) // store this first, because w.adjust reads it
 	for w := range u.answers {
 		w.adjust()
 	}
@@ -175,11 +177,11 @@ func (u *unsent) awaitRoom(ctx context.Context) error {
 	return nil
 }
 
-// largePage is the page size, in rows, at which a request must wait for a slot. See turn.
+// largePage is the number of rows from which a page counts as large. Only a few large pages are computed at once.
 const largePage = 1000
 
-// turn waits until a read may begin. Only requests for large pages wait, because computing hundreds of them at once
-// would take more memory than the unsent responses do. Blocking reads are exempt, because they would hold a slot while
+// turn waits until a read may begin. Only requests for large pages wait, because computing hundreds at once would take
+// even more memory than their unsent responses. Blocking reads are exempt, because they would hold up others while
 // idle. The caller must call release exactly once.
 func (a *Pipeline) turn(r *http.Request, b block) (release func(), err error) {
 	rows, err := strconv.Atoi(r.URL.Query().Get("per_page"))

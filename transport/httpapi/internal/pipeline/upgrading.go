@@ -14,8 +14,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// explainUpgrading adds the cause to the refusal of a new feature, if that cause is a format hold or a failed backup.
-// The usual advice, to upgrade the remaining nodes, would not help then.
+// explainUpgrading extends the error for a feature that needs a newer log format, if an operator's hold or a failed
+// backup blocks the upgrade. The usual advice, to upgrade the remaining nodes, would not help then.
 func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 	if !errors.Is(err, model.ErrFormat) {
 		return err
@@ -47,7 +47,7 @@ func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 	return respond.NewError(http.StatusConflict, api.CodeUpgrading, err.Error()+"; "+strings.Join(causes, "; "))
 }
 
-// agentFormat is the value of api.HeaderAgentFormat.
+// agentFormat is the newest log format that this program supports, as sent in the header api.HeaderAgentFormat.
 var agentFormat = strconv.Itoa(model.Format)
 
 // checkClient refuses requests from a rota program older than model.MinVersion, except for /v1/version. Such a program

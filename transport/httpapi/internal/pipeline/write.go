@@ -117,7 +117,7 @@ func (a *Pipeline) ProposeDeletion(w http.ResponseWriter, r *http.Request, op mo
 	return nil
 }
 
-// Holds waits until check returns true for the current state. It returns false if the duration wait passes first.
+// Holds waits until check returns true for the current state. It returns false if that takes longer than wait.
 func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.View) bool) (bool, error) {
 	v := a.Store.Watch()
 	if check(v) {
