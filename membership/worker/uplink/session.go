@@ -155,6 +155,6 @@ func (u *Uplink) checkFloor(s *session) error {
 		return nil
 	}
 	return &wire.Refusal{Final: true, Reason: fmt.Sprintf("server %s writes log format %d, which is older than version %s, but this worker runs version %s: "+
-		"put the previous program back, or upgrade the servers first and then start this worker again",
+		`upgrade the servers first, run "rota upgrade release" on any that holds the format, and start this worker again; or put its previous program back`,
 		s.server.ServerName, v.Settings().Format, model.MinVersion, worker.Version)}
 }
