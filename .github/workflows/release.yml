@@ -11,9 +11,14 @@ jobs:
   ci:
     uses: ./.github/workflows/ci.yml
 
+  long:
+    uses: ./.github/workflows/ci.yml
+    with:
+      long: true
+
   publish:
     name: Publish the files and the image
-    needs: ci
+    needs: [ci, long]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:

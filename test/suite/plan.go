@@ -15,6 +15,8 @@ var (
 	scenarios = []string{"./test/browser", "./test/chaos", "./test/install", "./test/bench", "./test/machine", "./test/machines", "./test/dashboard"}
 	// virtual are the packages that run in virtual time.
 	virtual = []string{"./test/sim", "./test/model"}
+	// computing are the packages that take minutes at their full size, and do not depend on real time.
+	computing = slices.Concat(virtual, []string{"./fsm"})
 	// cross are the packages that check the program for other systems.
 	cross = []string{"./test/clients"}
 	// notUnit are all packages whose tests are not unit tests.
@@ -79,13 +81,12 @@ var plans = map[string][]lane{
 		{
 			{name: "e2e", packages: e2e, flags: e2eFlags},
 			{name: "scenarios", packages: scenarios, flags: scenarioFlags},
-			{name: "unit", packages: allPackages, except: slices.Concat(notUnit, []string{"./fsm"}), lessGC: true},
-			{name: "race", packages: allPackages, except: slices.Concat(notUnit, []string{"./fsm"}), flags: []string{busyProcessors}, race: true, lessGC: true},
-			{name: "race-virtual", packages: virtual, flags: []string{"-short"}, race: true, lessGC: true},
+			{name: "unit", packages: allPackages, except: slices.Concat(e2e, scenarios, computing), lessGC: true},
+			{name: "race", packages: allPackages, except: slices.Concat(e2e, scenarios, computing), flags: []string{busyProcessors}, race: true, lessGC: true},
+			{name: "race-short", packages: computing, flags: []string{"-short"}, race: true, lessGC: true},
 		},
 		{
-			{name: "virtual", packages: virtual, background: true, lessGC: true},
-			{name: "state", packages: []string{"./fsm"}, background: true, lessGC: true},
+			{name: "computing", packages: computing, background: true, lessGC: true},
 		},
 	},
 	// The other targets of the Makefile name their own packages and flags.

@@ -54,7 +54,7 @@ func TestEveryTestRuns(t *testing.T) {
 				t.Errorf("%s %s belongs to the suite %s; CI runs it: %t", pkg, one.name, one.suite, inGate)
 			}
 			hasClusters := slices.Contains(slices.Concat(e2e, scenarios), pkg)
-			if !slices.Contains(cross, pkg) && !runs(nightly, func(s *stage) bool { return hasClusters || !slices.Contains(s.flags, "-short") }) {
+			if !runs(nightly, func(s *stage) bool { return hasClusters || !slices.Contains(s.flags, "-short") }) {
 				t.Errorf("make test-long does not run %s %s at its full size", pkg, one.name)
 			}
 			if pkg == "./fsm" && one.usesGoroutines && (!one.race || one.suite != quick) {
