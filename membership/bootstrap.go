@@ -77,7 +77,7 @@ func DecideBootstrap(in BootstrapInput) (BootstrapDecision, error) {
 			return BootstrapDecision{Action: BootstrapJoin, Reason: fmt.Sprintf("member %s (%s) is already part of a cluster", m.Name, m.Status)}, nil
 		}
 	}
-	if err != nil { // checked only now, because a mismatch is irrelevant once a cluster exists
+	if err != nil { // The members disagree on --bootstrap-expect, which matters only if no cluster exists yet.
 		return BootstrapDecision{Action: BootstrapWait, Reason: err.Error()}, err
 	}
 	return agree(in, candidates, view), nil

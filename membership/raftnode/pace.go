@@ -27,10 +27,10 @@ const restAfter = 32
 // heartbeats in one round, at least twice per lease, when the process wakes anyway. The pacer triggers a round with a
 // quorum check, and lengthens Raft's own timer so that it does not fire between rounds.
 //
-// A write, a failed heartbeat or a leadership transfer ends the idle mode, because a write blocks quorum checks in
-// Raft's main loop, and because the lengthened timeout would also slow down retries and transfers. A membership change
-// ends the idle mode only once it is written; until then, Raft's own timer sends the heartbeats. All methods except
-// close are safe for concurrent use.
+// A write ends the idle mode, because it blocks quorum checks in Raft's main loop. A failed heartbeat or a leadership
+// transfer also ends it, because the lengthened timer would delay the retry or the transfer. A membership change ends
+// the idle mode only once it is written; until then, Raft's own timer sends the heartbeats. All methods except close are
+// safe for concurrent use.
 type pacer struct {
 	raft    *raft.Raft
 	timings Timings // the shortest timings, which always determine a leader's heartbeat interval

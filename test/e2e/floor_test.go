@@ -58,7 +58,7 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 	e.wantResult(current, e.last, "version --agent", 0, "log formats 1 to 10")
 
 	e.startWith(e.worker, current)
-	wantInLog(t, e.worker, "older than version "+model.MinVersion, "upgrade the servers first")
+	wantInLog(t, e.worker, "older than version "+model.MinVersion, "upgrade the servers first", "rota upgrade release")
 	e.worker.Gone()
 
 	logged := len(e.out.Log())
@@ -84,7 +84,8 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 	e.wantResult(e.released, e.holder, "run slices --wait", 0)
 
 	e.restartWith(e.out, e.released)
-	e.startWith(e.worker, e.released)
+	cluster.Install(t, e.released, e.program(e.worker))
+	e.worker.Start()
 	e.rota(0, "run", workerJob, "--namespace", workerNamespace, "--wait")
 	e.load.verify()
 }

@@ -81,7 +81,7 @@ var plans = map[string][]lane{
 		{
 			{name: "e2e", packages: e2e, flags: e2eFlags},
 			{name: "scenarios", packages: scenarios, flags: scenarioFlags},
-			{name: "unit", packages: allPackages, except: slices.Concat(e2e, scenarios, computing), lessGC: true},
+			{name: "unit", packages: allPackages, except: slices.Concat(e2e, scenarios, computing), flags: []string{"-count=1"}, lessGC: true},
 			{name: "race", packages: allPackages, except: slices.Concat(e2e, scenarios, computing), flags: []string{busyProcessors}, race: true, lessGC: true},
 			{name: "race-short", packages: computing, flags: []string{"-short"}, race: true, lessGC: true},
 		},

@@ -24,7 +24,8 @@ type Update struct {
 	Idle bool `json:"idle,omitempty"`
 }
 
-// rateWindow is the minimum period over which the output rate is averaged. With steady output, the maximum is twice that.
+// rateWindow is the minimum time between two samples of the output size. With steady output, the rate is averaged over
+// one to two such windows.
 const rateWindow = 5 * time.Second
 
 // activity tracks the recent output of an attempt and its timing. Unlike output.mu, its lock is never held while a

@@ -42,7 +42,8 @@ func ReadDisk(path string) (Disk, error) {
 		if err != nil {
 			return Disk{}, fmt.Errorf("read the free disk space of %s: %w", path, err)
 		}
-		used := st.Blocks - st.Bfree // like df, the total omits the blocks reserved for root
+		// As in df, the capacity is the sum of the used and the available blocks, without those reserved for root.
+		used := st.Blocks - st.Bfree
 		return Disk{
 			Bytes: inBytes(used+st.Bavail, st.Frsize), FreeBytes: inBytes(st.Bavail, st.Frsize),
 			Inodes: inBytes(st.Files, 1), FreeInodes: inBytes(st.Ffree, 1),

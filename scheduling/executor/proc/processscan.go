@@ -75,7 +75,7 @@ func (o *orphans) markOf(p procStat) (mark string, unsure bool) {
 	return "", time.Since(since) < blankTimeout
 }
 
-// holdsAny reports whether any of the known processes is an orphan.
+// holdsAny reports whether the scan has found any of the given processes alive after its parent has exited.
 func (s *processScan) holdsAny(known map[procKey]bool) bool {
 	for key := range known {
 		if s.orphans[key] {

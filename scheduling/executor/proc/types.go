@@ -163,7 +163,7 @@ type Result struct {
 	// Truncated means that part of the output is missing from OutputDir.
 	Truncated bool `json:"truncated,omitempty"`
 	// CPUTime covers the main process and all descendants that were waited for. PeakMemory is the largest resident size
-	// of any of them, in bytes; the kernel includes the supervisor's size at the time of the fork.
+	// of any of them, in bytes. It may overstate a small program, because the kernel counts the memory inherited at the fork.
 	CPUTime    time.Duration `json:"cpu_time,omitempty"`
 	PeakMemory int64         `json:"peak_memory,omitempty"`
 }
