@@ -34,7 +34,7 @@ func (e *estate) questions() []question {
 		{"/v1/jobs" + all, []string{"jobs", "--namespace", "*", "-n", "0"}, jobProgress},
 		{"/v1/runs" + all, []string{"runs", "--namespace", "*", "-n", "0"}, nil},
 		{"/v1/pools", []string{"pools"}, []string{"modify_index"}},
-		{"/v1/settings", []string{"settings"}, []string{"format"}},
+		{"/v1/settings", []string{"settings"}, []string{"format", "measured_timings"}},
 		{"/v1/autoscale", []string{"autoscale"}, nil},
 		{"/v1/notifications" + all, []string{"notifications", "-n", "0"}, []string{"tries", "next_at", "last_error", "modify_index"}},
 		{"/v1/nodes", []string{"nodes"}, []string{
