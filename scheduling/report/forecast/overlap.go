@@ -135,7 +135,7 @@ func overlapCause(run *model.Run, usual model.Duration) func(*entry) *model.Caus
 			c.Text = fmt.Sprintf("overlap if run %s, started at %s, is still active", run.ID, run.StartedAt.Seconds())
 		}
 		if usual > 0 {
-			c.Text += fmt.Sprintf("; a run usually takes %s", time.Duration(usual).Truncate(time.Millisecond))
+			c.Text += fmt.Sprintf("; a run is expected to take %s", time.Duration(usual).Truncate(time.Millisecond))
 		}
 		return c
 	}
