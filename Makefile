@@ -10,7 +10,7 @@ SHELL       := bash
 
 GO          ?= go
 GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
-NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
+NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.1
 ACTIONLINT  := github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 # Programs for the system tests that Debian lacks or has in too old a version, as PACKAGE:PROGRAM of conda-forge.
