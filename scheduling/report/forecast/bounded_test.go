@@ -37,7 +37,7 @@ func TestFromFirstToLast(t *testing.T) {
 		if diff := cmp.Diff(want, []any{some.Past.Items, some.Future.Items, some.Bins.Groups, some.Past.Jobs, some.Future.Jobs}); diff != "" {
 			t.Errorf("with %d others (-want +got):\n%s", others, diff)
 		}
-		wantRows(t, some.Future, "b skipped .*takes 15m", "c skipped .*takes 15m", "d runs")
+		wantRows(t, some.Future, "b skipped .*take 15m", "c skipped .*take 15m", "d runs")
 		if noted := len(some.Notes) > 0; noted != (others > 0) {
 			t.Errorf("with %d others: notes %q", others, some.Notes)
 		}
