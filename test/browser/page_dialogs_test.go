@@ -11,6 +11,8 @@ import (
 )
 
 // TestDialogs checks the actions of lists, and what their dialogs say, on one secured node with 100 jobs.
+//
+//rota:suite long
 func TestDialogs(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
 	s.browser = Start(t, Options{Authorities: [][]byte{s.awaitSessions()}})

@@ -11,6 +11,8 @@ import (
 )
 
 // TestLicensesMatchProgram checks that the licenses in an archive cover every module that its program contains.
+//
+//rota:suite long
 func TestLicensesMatchProgram(t *testing.T) {
 	t.Parallel()
 	archive := cluster.OnlyFile(t, olderRelease(t).dir, "*.tar.gz")

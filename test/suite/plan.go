@@ -22,7 +22,7 @@ var (
 	// notUnit are all packages whose tests are not unit tests.
 	notUnit = slices.Concat(e2e, scenarios, virtual, cross)
 	// mostlySequential are the packages of which the race detector runs only the tests that ask for it.
-	mostlySequential = slices.Concat([]string{"./fsm", "./test/arch", "./test/suite"}, notUnit)
+	mostlySequential = slices.Concat([]string{"./fsm", "./cmd/rota/dist", "./test/arch", "./test/suite"}, notUnit)
 )
 
 // suiteOf returns the suite of those tests of a package that name none.
