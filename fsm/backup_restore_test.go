@@ -197,7 +197,7 @@ func TestRetryRestored(t *testing.T) {
 	l := founded(t)
 	l.mustRestore(lived(t).backedUp(), model.RestoreOptions{})
 	for run := range l.view().Runs(key("running")) {
-		l.must(model.OpRetryRun, RetryRun{l.now, run.ID, 1})
+		l.must(model.OpRetryRun, RetryRun{At: l.now, ID: run.ID, Number: 1})
 		l.took(l.one(model.OpArmShards, ArmShards{At: l.now, Placements: []Placement{{AttemptRef: l.gate(run).Ref(), Node: "new-identity", Incarnation: 7}}}))
 		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		if state := l.view().Run(run.ID).State; state != model.RunSucceeded {

@@ -197,7 +197,7 @@ func abortChildren(c *change, run string, at model.Time) {
 		if rt.State.Ended() {
 			continue
 		}
-		for _, call := range slices.Collect(c.openCalls(rt)) {
+		for _, call := range slices.Collect(c.OpenCalls(rt)) {
 			switch {
 			case call.State.Ended() || !c.RunActive(call.Child):
 			case divided && c.yieldID(backlogAbort, run):

@@ -68,8 +68,8 @@ func (v *View) CallBehind(r *model.Run) *model.RunTask {
 	return v.Task(r.UpstreamRunID, r.Caller.Task)
 }
 
-// openCalls yields the calls that a task has made, except for those of shards that have succeeded.
-func (v *View) openCalls(rt *model.RunTask) iter.Seq[*model.RunTask] {
+// OpenCalls yields the calls that a task has made, except for those of shards that have succeeded.
+func (v *View) OpenCalls(rt *model.RunTask) iter.Seq[*model.RunTask] {
 	return func(yield func(*model.RunTask) bool) {
 		if rt.Child != "" {
 			yield(rt)
@@ -90,5 +90,5 @@ func (v *View) FirstOpenCall(run, task string) *model.RunTask {
 	if rt == nil {
 		return nil
 	}
-	return cmp.Or(First(v.openCalls(rt)), rt)
+	return cmp.Or(First(v.OpenCalls(rt)), rt)
 }

@@ -225,7 +225,7 @@ func TestALessTrustedVersionOfAChildDoesNotGetTheSharedWorkspace(t *testing.T) {
 	l.took(l.decideWait("r", "call", WaitCollect))
 	child.Tasks, child.Workspace = child.Tasks[:1], false
 	l.put(child)
-	if plan, err := l.view().PlanRetry(&RetryRunWithOptions{RetryRun: RetryRun{l.now, old, 1}, Version: 2}); err != nil || plan.NewWorkspace == "" {
+	if plan, err := l.view().PlanRetry(&RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: old, Number: 1}, Version: 2}); err != nil || plan.NewWorkspace == "" {
 		t.Errorf("a version without a workspace keeps it for the next version: %+v, %v", plan, err)
 	}
 	child.Workspace = true

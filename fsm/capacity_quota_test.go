@@ -145,7 +145,7 @@ func TestWaitingQuota(t *testing.T) {
 	}
 	l.must(model.OpCancelRun, CancelRun{l.now, "r1"})
 	l.took(l.start("healthy", "r3"))
-	l.wantRefused("a retry", l.apply(model.OpRetryRun, RetryRun{l.now, "r1", 1}).Err, model.ErrQuota, "max_waiting")
+	l.wantRefused("a retry", l.apply(model.OpRetryRun, RetryRun{At: l.now, ID: "r1", Number: 1}).Err, model.ErrQuota, "max_waiting")
 }
 
 // The manual states this bound: runs that were created ahead of their time are kept, and no others are added.

@@ -46,7 +46,7 @@ var mixerSteps = []mixerStep{
 	{"wake", 2, (*mixer).wakeDue},
 	{"retry --update", 1, func(m *mixer) {
 		run := m.anyRun()
-		m.apply(model.OpRetryRunWithOptions, RetryRunWithOptions{RetryRun: RetryRun{m.now, run.ID, run.Retries + 1}, Version: m.view().Job(key("j")).Version})
+		m.apply(model.OpRetryRunWithOptions, RetryRunWithOptions{RetryRun: RetryRun{At: m.now, ID: run.ID, Number: run.Retries + 1}, Version: m.view().Job(key("j")).Version})
 	}},
 	{"notify", 1, func(m *mixer) { m.try(StartRun{Notified: true, UpstreamAt: m.now - minute}) }},
 	{"event", 2, func(m *mixer) { m.happens("j", authorNodes[m.rng.IntN(2)], []string{inbox, "boot"}[m.rng.IntN(2)]) }},
@@ -61,7 +61,7 @@ var mixerSteps = []mixerStep{
 	}},
 	{"retry", 2, func(m *mixer) {
 		run := m.anyRun()
-		m.apply(model.OpRetryRun, RetryRun{m.now, run.ID, run.Retries + 1})
+		m.apply(model.OpRetryRun, RetryRun{At: m.now, ID: run.ID, Number: run.Retries + 1})
 	}},
 	{"retry --latest", 2, func(m *mixer) { m.try(StartRun{RetryOf: m.anyRun().ID}) }},
 	{"quota", 1, (*mixer).toggleQuota},

@@ -9,8 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file decides when the work of an incremental load is done: whether a run has loaded its window, whether a later
-// run has covered a time, and whether a run for an old time can still be given its window.
+// This file decides when the work of an incremental load is done: whether a run has loaded its window, and whether a run
+// for an old time can still be given its window.
 
 // loadCheck examines the loads of one run.
 type loadCheck struct {
@@ -107,21 +107,6 @@ func skippedLoad(c *change, r *model.Run) bool {
 	return !checkLoads(c, r, c.Version(r.JobKey(), r.Version), model.IsLastSuccess).allLoaded(r.LastSuccess == 0)
 }
 
-// isCovered reports whether later runs of an incremental job have done the work of a time, given its row and its request.
-// One of them may be nil, and the row may come from the archive. A time that a person has asked to load once more is never
-// covered.
-func (v *View) isCovered(row *model.Fire, b *model.Backfill) bool {
-	if b == nil {
-		return v.coversTime(row.JobKey(), row.Last(), row)
-	}
-	return !asksToReload(row, b) && v.coversTime(b.JobKey(), b.Time, row)
-}
-
-// asksToReload reports whether a request is for more than the repair of a time. row may be nil.
-func asksToReload(row *model.Fire, b *model.Backfill) bool {
-	return b.HadParams || row == nil && b.Trigger == model.TriggerBackfill || row != nil && row.Result == model.RunSucceeded
-}
-
 // incrementalVersion returns the current version of a job if that and the version of a row are incremental, and otherwise
 // nil. row may be nil.
 func (v *View) incrementalVersion(key model.JobKey, row *model.Fire) *model.JobVersion {
@@ -139,58 +124,6 @@ func (v *View) incrementalVersion(key model.JobKey, row *model.Fire) *model.JobV
 		}
 	}
 	return version
-}
-
-// RepeatedLoads returns the tasks with which a make-up of a time would load a period that later runs have already loaded.
-// Such a time is still undone if it has other work, or if another job needs its success. row and b may be nil. resumed is
-// the run that the make-up would continue, or "".
-func RepeatedLoads(v *View, key model.JobKey, t model.Time, row *model.Fire, b *model.Backfill, resumed string) (tasks []string) {
-	version := v.incrementalVersion(key, row)
-	if version == nil || b != nil && asksToReload(row, b) || v.coversTime(key, t, row) {
-		return nil
-	}
-	loads := model.LoadsOf(version.Spec(), model.IsSuccessReference)
-	ahead := slices.DeleteFunc(slices.Clone(loads.Readers), func(reader *model.Task) bool { return !v.hasLoadedPast(version, reader, t) })
-	for _, step := range loads.Steps(ahead, nil) {
-		if kept := v.Task(resumed, step.Name); kept == nil || kept.State.Failed() {
-			tasks = append(tasks, step.Name)
-		}
-	}
-	return tasks
-}
-
-// coversTime implements isCovered for the times of a row up to t. It reads no runs, because they leave the history.
-func (v *View) coversTime(key model.JobKey, t model.Time, row *model.Fire) bool {
-	version := v.incrementalVersion(key, row)
-	if version == nil {
-		return false
-	}
-	spec := version.Spec()
-	done, loads := succeededBeforeFailure(version, row), model.LoadsOf(spec, model.IsSuccessReference)
-	var behind, ahead []*model.Task
-	for _, reader := range loads.Readers {
-		if v.hasLoadedPast(version, reader, t) {
-			ahead = append(ahead, reader)
-		} else {
-			behind = append(behind, reader)
-		}
-	}
-	if slices.ContainsFunc(loads.Steps(behind, nil), func(step *model.Task) bool { return !done[step.Name] }) {
-		return false
-	}
-	for _, step := range loads.Steps(ahead, nil) {
-		done[step.Name] = true
-		for _, name := range step.DependsOn {
-			done[name] = done[name] || isCheck(version.Task(name))
-		}
-	}
-	remains := func(task model.Task) bool { return !done[task.Name] && task.RunIf != model.RunIfAnyFailed }
-	return !slices.ContainsFunc(spec.Tasks, remains) && !v.isAwaited(spec)
-}
-
-// isCheck reports whether a task decides if the tasks after it can run. Before a load, it has no work of its own for a time.
-func isCheck(t *model.Task) bool {
-	return t.Poll != nil || t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0
 }
 
 func isIncremental(version *model.JobVersion) bool {
@@ -236,8 +169,8 @@ func (v *View) hasLoadedPast(version *model.JobVersion, reader *model.Task, t mo
 	})
 }
 
-// isAwaited reports whether another job needs a success of a job for each of its times.
-func (v *View) isAwaited(spec *model.JobSpec) bool {
+// IsAwaited reports whether another job needs a success of a job for each of its times.
+func (v *View) IsAwaited(spec *model.JobSpec) bool {
 	key := spec.Key()
 	startsJob := func(n model.Notify) bool {
 		return n.Kind == model.NotifyJob && slices.Contains(n.On, model.EventSuccess)
@@ -252,6 +185,25 @@ func (v *View) isAwaited(spec *model.JobSpec) bool {
 		}
 	}
 	return false
+}
+
+// LastSuccessesFor returns the values that a run would get if it were created now for its time.
+func LastSuccessesFor(v *View, r *model.Run) model.LastSuccesses {
+	reader, past := &change{View: *v}, *r // the change only reads
+	past.For = r.FireTime()               // a run for a past time ignores the successes for that same time
+	return model.LastSuccesses{Job: lastSuccessFor(reader, &past), Tasks: taskSuccessesFor(reader, &past, slices.Sorted(maps.Keys(r.TaskLastSuccess)))}
+}
+
+// LoadedUntil returns the latest time up to which a task that reads a last success has loaded the data for a run's params.
+func LoadedUntil(v *View, r *model.Run, version *model.JobVersion, reader *model.Task) model.Time {
+	if slices.ContainsFunc(reader.References(), model.IsTaskLastSuccess) {
+		record, _ := v.taskSuccessOf(r.JobKey(), loadingTask(version, reader.Name), paramsDigest(r))
+		return record.For
+	}
+	if stats := v.Stats(r.JobKey()); stats != nil && !r.Side {
+		return stats.SucceededFor
+	}
+	return 0
 }
 
 // lacksSuccess reports whether a run has an empty last success although a run for a later time has succeeded. Such a

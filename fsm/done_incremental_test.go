@@ -107,6 +107,8 @@ func (l *lab) fireLoad(failing string) model.Time {
 func TestALaterLoadCoversAFailedTime(t *testing.T) {
 	follower, waiter := spec("b", 0, process("main")), spec("b", 0, model.Task{Name: "main", Driver: model.DriverWait, Timeout: model.Day, Other: &model.OtherJob{Job: "a"}})
 	follower.After = []string{"a"}
+	consumer := process("report", "main")
+	consumer.Args = []string{"${tasks.main.output}"}
 	for name, c := range map[string]struct {
 		tasks   []model.Task
 		other   *model.JobSpec
@@ -114,7 +116,8 @@ func TestALaterLoadCoversAFailedTime(t *testing.T) {
 	}{
 		"the task's value":       {tasks: []model.Task{loader("main")}, covered: true},
 		"the job's value":        {tasks: []model.Task{incremental("main")}, covered: true},
-		"an earlier task":        {tasks: []model.Task{process("check"), loader("main", "check")}, covered: true},
+		"an earlier task":        {tasks: []model.Task{process("check"), loader("main", "check")}},
+		"a reader of its output": {tasks: []model.Task{loader("main"), consumer}},
 		"a later task never ran": {tasks: []model.Task{loader("main"), process("report", "main")}},
 		"no load":                {tasks: []model.Task{process("main")}},
 		"a follower":             {tasks: []model.Task{loader("main")}, other: &follower},
@@ -174,19 +177,6 @@ func TestARunForAnOldTimeNeedsItsLastSuccessOrAgain(t *testing.T) {
 	}
 }
 
-func TestALaterLoadCoversATimeWhoseCheckHasFailed(t *testing.T) {
-	for _, codes := range []*model.ExitCodes{nil, skipCode} {
-		first := process("first")
-		first.ExitCodes = codes
-		l := loaderLab(t, first, loader("main", "first"))
-		failed := l.fireLoad("first/0")
-		l.fireLoad("")
-		if way := UndoneAs(l.view(), l.view().Fire(key("a"), failed), nil); (way == "") != (codes != nil) {
-			t.Errorf("with the exit codes %v, the time is undone as %q", codes, way)
-		}
-	}
-}
-
 func TestARetryDoesNotLoadAllDataAgain(t *testing.T) {
 	for _, main := range []model.Task{loader("main"), incremental("main")} {
 		l := labWithNodes(t)
@@ -206,7 +196,7 @@ func TestALaterLoadCoversAFailedMakeUpButNoReload(t *testing.T) {
 	at := l.fireLoad("")
 	l.fireLoad("")
 	for trigger, want := range map[string]string{model.TriggerManual: "", model.TriggerHeal: "", model.TriggerBackfill: model.UndoneFailed} {
-		request := &model.Backfill{Namespace: key("a").Namespace, Job: "a", Time: at - second, Trigger: trigger, Result: model.RunFailed}
+		request := &model.Backfill{Namespace: key("a").Namespace, Job: "a", Time: at - second, Trigger: trigger, Result: model.RunFailed, Again: true}
 		if way := UndoneAs(l.view(), nil, request); way != want {
 			t.Errorf("after a failed %s run, the time is undone as %q", trigger, way)
 		}

@@ -12,6 +12,7 @@ import (
 func (l *lab) drainJob(job string, visit func(r *model.Run, ran string)) {
 	l.t.Helper()
 	for range 100 {
+		l.leadQueues()
 		runs := slices.Collect(l.view().ActiveRuns(key(job)))
 		i := slices.IndexFunc(runs, l.view().ConditionMet)
 		if i < 0 {
@@ -68,8 +69,8 @@ func TestARunThatAHealWouldResumeKeepsItsVersion(t *testing.T) {
 		s.Timeout = model.Duration(i+1) * model.Day
 		l.put(s)
 	}
-	if m := l.planMakeUp(failed); m != (MakeUp{RunID: failed.ID}) {
-		t.Errorf("the plan is %+v", m)
+	if !l.resumes(failed) {
+		t.Error("a heal would not resume the run")
 	}
 }
 
@@ -92,7 +93,7 @@ func TestATimeThatIsCoveredWhileItWaitsLoadsNothing(t *testing.T) {
 			}
 			loaded = r.RunTime()
 		})
-		if b := l.view().Backfill(key("a"), times[1]); b.Queued || b.Result != model.RunSucceeded {
+		if b := l.view().Backfill(key("a"), times[1]); b.Queued || UndoneAs(l.view(), l.view().Fire(key("a"), times[1]), b) != "" {
 			t.Errorf("the request is %+v", b)
 		}
 		checkInvariants(t, l.view())
@@ -117,8 +118,8 @@ func TestARenamedTaskIsUnsafeToResume(t *testing.T) {
 	renamed := billing()
 	renamed[1].Name, renamed[2].DependsOn = "charge", []string{"charge"}
 	l.put(doneSpec(renamed...))
-	if m := l.planMakeUp(failed); m.Task != "charge" {
-		t.Errorf("the plan is %+v", m)
+	if l.resumes(failed) {
+		t.Error("a heal would resume the run")
 	}
 }
 

@@ -3,9 +3,7 @@ package fsm
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
-	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -20,7 +18,7 @@ func linkBackfill(c *change, old *model.Backfill, run *model.Run) {
 		}
 		b.Uncounted, b.NoWork = run.Side, false
 	}
-	b.Queued, b.RunID, b.Result, b.Given = false, run.ID, "", nil
+	b.Queued, b.RunID, b.Result, b.Given, b.Answer = false, run.ID, "", nil, nil
 	if old.Queued {
 		b.HadParams = old.Given != nil
 		if c.supports(model.FeatureHealUndone) {
@@ -85,7 +83,7 @@ func (v *View) didNoWork(r *model.Run) bool {
 	if r.State == model.RunSucceeded || !r.State.Ended() {
 		return r.Idle
 	}
-	return v.supports(model.FeatureDoneRule) && !v.hasDoneWork(r)
+	return v.supports(model.FeatureDoneRule) && !v.HasDoneWork(r)
 }
 
 // countHealed counts a skipped time as made up: in its row, or in the sums if the row has left memory.
@@ -206,43 +204,4 @@ func withdrawRepeat(c *change, id string, doneBy *model.Run, at model.Time) {
 		}
 	}
 	cancelRun(c, repeat, "run "+doneBy.ID+" has done its work", at)
-}
-
-// settleCovered gives a request to the latest successful run of an incremental job, if that has loaded the time's data. It
-// reports whether it has. Otherwise a time that was covered while it waited would load its data a second time.
-func settleCovered(c *change, b *model.Backfill, at model.Time) bool {
-	key := b.JobKey()
-	repairs := b.UnlessDone || b.Trigger == model.TriggerHeal
-	if !repairs || b.Again || !c.isCovered(cmp.Or(c.Fire(key, b.Time), c.Fire(key, b.Row)), b) {
-		return false
-	}
-	var load *model.Run
-	for r := range c.endedRuns(key) {
-		if r.State == model.RunSucceeded && !r.Side && r.RunTime() > b.Time {
-			load = r
-		}
-	}
-	c.chargeReads(c.statsFor(key).Runs)
-	if load == nil {
-		return false
-	}
-	forTime := *load
-	forTime.ScheduledAt, forTime.For, forTime.EndedAt = 0, b.Time, at
-	linkBackfill(c, b, &forTime)
-	keepBackfillResult(c, &forTime, load.State)
-	withdrawRepeat(c, b.RunID, load, at)
-	return true
-}
-
-// withdrawCovered applies settleCovered to the times whose runs have been waiting for a load that has just succeeded.
-func withdrawCovered(c *change, load *model.Run, at model.Time) {
-	key := load.JobKey()
-	if !c.supports(model.FeatureWholeLoads) || !load.DidRegularWork() || !readsSuccesses(load) || c.counted(tableRuns, backfillCount, rowkey.Job(key)) == 0 {
-		return
-	}
-	for _, r := range slices.Collect(c.ActiveRuns(key)) {
-		if b := c.Backfill(key, r.For); b != nil && b.RunID == r.ID && r.State == model.RunPending && !c.anyBegun(r.ID) {
-			settleCovered(c, b, at)
-		}
-	}
 }

@@ -8,8 +8,8 @@ import (
 
 // This file decides which runs are side runs, and which are idle.
 
-// isSideRequest reports whether the parameters that a person has given make a side run. due is as for hasOtherParams.
-func (v *View) isSideRequest(spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
+// IsSideRequest reports whether the parameters that a person has given make a side run. due is as for hasOtherParams.
+func (v *View) IsSideRequest(spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
 	return v.supports(model.FeatureDoneRule) && spec.StartsByItself() && hasOtherParams(spec, given, due)
 }
 
@@ -40,7 +40,7 @@ func (v *View) startsSideRun(cmd *StartRun, spec *model.JobSpec) bool {
 	if cmd.Selection != nil && v.supports(model.FeatureNodeSelections) {
 		return spec.StartsByItself()
 	}
-	return !cmd.Call && !cmd.Notified && v.isSideRequest(spec, cmd.Params, cmd.Schedules)
+	return !cmd.Call && !cmd.Notified && v.IsSideRequest(spec, cmd.Params, cmd.Schedules)
 }
 
 // isIdle reports whether a run that has succeeded has done no work.

@@ -42,6 +42,9 @@ func (l *lab) play(run string, codes map[string]int) (ran string) {
 		shards := slices.Collect(l.view().Shards(run))
 		i := slices.IndexFunc(shards, func(s *model.Shard) bool { return s.State == model.ShardPending && s.Wait == nil })
 		if i < 0 {
+			if ran != "" && !l.view().RunActive(run) && !l.unled {
+				l.leadQueues()
+			}
 			return strings.TrimSpace(ran)
 		}
 		s := shards[i]
@@ -87,9 +90,10 @@ func forTimeOf(run *model.Run, cmd StartRun) StartRun {
 	return cmd
 }
 
-func (l *lab) planMakeUp(run *model.Run) MakeUp {
+// resumes reports whether a heal would resume a run.
+func (l *lab) resumes(run *model.Run) bool {
 	v := l.view()
-	return PlanMakeUp(v, v.Fire(run.JobKey(), run.ScheduledAt), v.Backfill(run.JobKey(), run.ScheduledAt), l.now)
+	return v.RunWithWork(v.Fire(run.JobKey(), run.ScheduledAt), v.Backfill(run.JobKey(), run.ScheduledAt)) == run.ID && v.planSafeResume(v.Run(run.ID), l.now) != nil
 }
 
 func TestAnIdleRunIsNoRecovery(t *testing.T) {
@@ -214,7 +218,7 @@ func TestAHealResumesTheFailedRun(t *testing.T) {
 	l.wantActiveRuns("b", 1)
 }
 
-func TestAHealLeavesOutWhatIsUnsafeToResume(t *testing.T) {
+func TestTheOlderFormatDropsWhatIsUnsafeToResume(t *testing.T) {
 	after := func(runIf string) model.Task {
 		last := process("last", "work")
 		last.RunIf = runIf
@@ -225,26 +229,23 @@ func TestAHealLeavesOutWhatIsUnsafeToResume(t *testing.T) {
 	first, work := process("first"), process("work", "first")
 	for name, c := range map[string]struct {
 		before, now []model.Task
-		task, why   string
+		starts      bool
 	}{
-		"changed":   {[]model.Task{first, work}, []model.Task{changed, work}, "first", "has changed"},
-		"sensitive": {[]model.Task{sensitive, work}, nil, "first", "is sensitive"},
-		"cleanup":   {[]model.Task{first, work, after(model.RunIfAllDone)}, nil, "first", "may have undone it"},
-		"rollback":  {[]model.Task{first, work, after(model.RunIfAnyFailed)}, nil, "first", "may have undone it"},
-		"repeated":  {[]model.Task{process("work"), after(model.RunIfAllDone)}, nil, "last", "would run again"},
-		"handler":   {[]model.Task{process("work"), after(model.RunIfAnyFailed)}, nil, "", ""},
+		"changed":   {[]model.Task{first, work}, []model.Task{changed, work}, false},
+		"sensitive": {[]model.Task{sensitive, work}, nil, false},
+		"cleanup":   {[]model.Task{first, work, after(model.RunIfAllDone)}, nil, false},
+		"rollback":  {[]model.Task{first, work, after(model.RunIfAnyFailed)}, nil, false},
+		"repeated":  {[]model.Task{process("work"), after(model.RunIfAllDone)}, nil, false},
+		"handler":   {[]model.Task{process("work"), after(model.RunIfAnyFailed)}, nil, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := doneLab(t, c.before...)
+			l := olderDoneLab(t, c.before...)
 			failed := l.night(map[string]int{"work": 1})
 			if c.now != nil {
 				l.put(doneSpec(c.now...))
 			}
-			if m := l.planMakeUp(failed); m.Task != c.task || !strings.Contains(m.Unsafe.String(), c.why) {
-				t.Errorf("the plan is %+v", m)
-			}
 			l.healUndone("a", failed.ScheduledAt)
-			if started := l.view().hasActiveRuns(key("a")); started != (c.why == "") {
+			if started := l.view().hasActiveRuns(key("a")); started != c.starts {
 				t.Errorf("a heal starts a run: %t", started)
 			}
 		})
@@ -260,6 +261,7 @@ func TestAQueuedTimeIsDroppedIfResumingBecomesUnsafe(t *testing.T) {
 	changed[0].Args = []string{"x"}
 	l.put(doneSpec(changed...))
 	l.pause("a", false)
+	l.leadQueues()
 	l.wantActiveRuns("a", 0)
 	l.wantUndone(failed, model.UndoneFailed)
 }
@@ -270,8 +272,8 @@ func TestARunThatNeverStartedDoesNotHideTheFailedOne(t *testing.T) {
 	cmd := forTimeOf(failed, StartRun{At: l.now, ID: "m", Job: key("a")})
 	l.must(model.OpStartRun, cmd)
 	l.must(model.OpCancelRun, CancelRun{At: l.now + second, ID: "m"})
-	if m := l.planMakeUp(failed); m != (MakeUp{RunID: failed.ID}) {
-		t.Errorf("the plan is %+v", m)
+	if !l.resumes(failed) {
+		t.Error("a heal would not resume the run")
 	}
 }
 
@@ -285,7 +287,7 @@ func TestARunStaysInMemoryUntilItsTimeIsDone(t *testing.T) {
 		l.night(nil)
 	}
 	l.must(model.OpPruneHistory, PruneHistory{At: l.now.Add(8 * model.Day), Jobs: []model.JobKey{key("a")}})
-	if l.view().Run(nothingDone.ID) != nil || l.view().Run(failed.ID) == nil || l.planMakeUp(failed).Unsafe != nil {
+	if l.view().Run(nothingDone.ID) != nil || l.view().Run(failed.ID) == nil || !l.resumes(failed) {
 		t.Fatal("memory must keep only the run that a heal would resume")
 	}
 	for range s.History.KeepFires() + 1 {
@@ -364,14 +366,14 @@ func TestAHealResumesACalledRun(t *testing.T) {
 	l.took(l.decideWait(run.ID, "call", WaitCall))
 	l.play(l.view().Task(run.ID, "call").Child, map[string]int{"second": 1})
 	l.took(l.decideWait(run.ID, "call", WaitCollect))
-	if m := l.planMakeUp(run); m != (MakeUp{RunID: run.ID}) {
-		t.Errorf("the plan is %+v", m)
+	if !l.resumes(run) {
+		t.Error("a heal would not resume the run")
 	}
 	changed := process("first")
 	changed.Args = []string{"x"}
 	l.put(spec("child", 0, changed, process("second", "first")))
-	if m := l.planMakeUp(run); m.Task != "call" || !strings.Contains(m.Unsafe.String(), "in the called job child") {
-		t.Errorf("the plan is %+v", m)
+	if l.resumes(run) {
+		t.Error("a heal would resume the run")
 	}
 }
 

@@ -25,9 +25,11 @@ type QueueBackfills struct {
 	Given *model.BackfillParams `codec:"g,omitempty"`
 	// Undone limits Again to the times for which [UndoneAs] returns a way. It requires FeatureHealUndone.
 	Undone bool `codec:"u,omitempty"`
-	// Anew gives each time a new run, even if that repeats work. Otherwise the times of Failed and Undone are made up as
-	// [PlanMakeUp] says, unless the request gives parameters. It also sets [model.Run.Again].
+	// Anew gives each time a new run, even if that repeats work. Otherwise the times of Failed and Undone resume their
+	// runs, unless the request gives parameters. It also sets [model.Run.Again].
 	Anew bool `codec:"an,omitempty"`
+	// Answer is stored with each time, for the leader that plans it. It requires FeaturePlannedRedo.
+	Answer *model.Answer `codec:"aw,omitempty"`
 }
 
 // BackfillJob is the times of one job.
@@ -153,6 +155,9 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	if err := c.Settings().CheckFeature(model.FeatureHealUndone); err != nil && cmd.Undone {
 		return nil, err
 	}
+	if err := c.Settings().CheckFeature(model.FeaturePlannedRedo); err != nil && cmd.Answer != nil {
+		return nil, err
+	}
 	queued := make([]int, len(cmd.Jobs))
 	for i, j := range cmd.Jobs {
 		if err := c.checkBackfillJob(j, cmd.Given); err != nil {
@@ -218,26 +223,19 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 {
 		return
 	}
-	if job := c.Job(key); job == nil || job.Deleting || job.Idle() || c.postponed(backlogUnqueue, key, "") {
-		return
-	}
-	version := c.Version(key, c.Job(key).Version)
-	exclusive := version.Spec().Exclusive()
-	for b := c.nextBackfill(key); b != nil; b = c.nextBackfill(key) {
-		others := c.counted(tableRuns, backfillCount, rowkey.Job(key))
-		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
+	for b := c.dueRequest(key); b != nil; b = c.dueRequest(key) {
+		if c.activeRequests(key) > 0 && c.exhausted() || c.supports(model.FeatureResumingHeals) && c.yieldJob(backlogStart, key) {
 			return
 		}
-		if c.supports(model.FeatureResumingHeals) && c.yieldJob(backlogStart, key) {
+		switch version := c.Version(key, c.Job(key).Version); {
+		case !c.supports(model.FeaturePlannedRedo):
+			if !decideQueuedTime(c, b, version, at) {
+				return
+			}
+		case c.needsPlan(b):
 			return
-		}
-		if settleCovered(c, b, at) {
-			continue
-		}
-		if id := c.runToResume(b); id == "" {
+		default:
 			startRunForRequest(c, b, version, at)
-		} else if !resumeForRequest(c, b, id, at) {
-			return
 		}
 	}
 }
@@ -254,7 +252,10 @@ func startRunForRequest(c *change, b *model.Backfill, version *model.JobVersion,
 		params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
 		giveParams(run, version.Spec(), params, nil)
 		run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
-		run.Side = c.isSideRequest(version.Spec(), b.Given.Params, b.Schedules)
+		run.Side = c.IsSideRequest(version.Spec(), b.Given.Params, b.Schedules)
+	}
+	if run.Side {
+		run.Owed = nil
 	}
 	run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 	if exclusive { // behind all that is active: it is neither skipped, nor does it end another
@@ -302,6 +303,6 @@ func unqueueBackfill(c *change, stats *model.JobStats, old *model.Backfill) {
 		return
 	}
 	b := *old // it has run before
-	b.Queued, b.Given = false, nil
+	b.Queued, b.Given, b.Answer = false, nil, nil
 	c.put(tableBackfills, &b)
 }

@@ -49,7 +49,7 @@ func TestHealRunsOnce(t *testing.T) {
 	if f.Outcome != model.OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != model.RunFailed || f.Healed != 0 || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
 		t.Errorf("fire %+v\nrun %+v", f, run)
 	}
-	l.must(model.OpRetryRun, RetryRun{l.now, run.ID, 1})
+	l.must(model.OpRetryRun, RetryRun{At: l.now, ID: run.ID, Number: 1})
 	l.endOldest(model.AttemptSucceeded)
 	if f := l.view().Fire(key("a"), missed.ScheduledAt); f.HealResult != model.RunSucceeded || f.Healed != 1 {
 		t.Errorf("after a retry: %+v", f)

@@ -28,6 +28,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	default:
 		b.RunID, b.Result, b.Healed, b.HadParams = old.RunID, old.Result, old.Healed, old.HadParams
 		b.Uncounted, b.NoWork, b.Prior = old.Uncounted, old.NoWork, old.Prior
+		b.Repeats = c.supports(model.FeaturePlannedRedo) && !old.HadParams && AsksToRepeat(&c.View, row, old)
 		if c.supports(model.FeatureHealUndone) {
 			b.EndedAt = old.EndedAt
 		}
@@ -71,7 +72,7 @@ func (cmd *QueueBackfills) newRequest(c *change, key model.JobKey, t BackfillTim
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
 		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At,
 		Schedules: t.Schedules, ScheduleDigest: t.ScheduleDigest,
-		Resumes: cmd.resumes(&c.View), Again: cmd.Anew && c.supports(model.FeatureWholeLoads),
+		Resumes: cmd.resumes(&c.View), Again: cmd.Anew && c.supports(model.FeatureWholeLoads), Answer: cmd.Answer,
 	}
 	if c.supports(model.FeatureDayBeforeJitter) {
 		b.Jitter = t.Jitter
@@ -87,7 +88,7 @@ func (cmd *QueueBackfills) newRequest(c *change, key model.JobKey, t BackfillTim
 	}
 	if cmd.Given != nil {
 		b.Given = new(*cmd.Given)
-		b.Given.Side = c.isSideRequest(c.currentSpec(key), cmd.Given.Params, t.Schedules)
+		b.Given.Side = c.IsSideRequest(c.currentSpec(key), cmd.Given.Params, t.Schedules)
 	}
 	b.UnlessDone = (cmd.Undone || cmd.Failed) && !b.IsSide() && c.supports(model.FeatureHealUndone)
 	return b

@@ -120,6 +120,7 @@ func recordFollowerTime(c *change, run *model.Run) {
 	}
 	f := newFollowerFire(c, run, key)
 	f.RunID, run.FollowedAt = run.ID, key
+	run.Owed = c.owedByNewRun(run.JobKey(), model.Origin{FollowedAt: key})
 	if prior := LatestRun(old, c.Backfill(run.JobKey(), key)); prior.Result != "" {
 		f.Prior = &prior
 	} else if old != nil {

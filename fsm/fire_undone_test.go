@@ -6,12 +6,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// healUndone requests some times of a job a second later, and returns how many were queued.
+// healUndone requests some times of a job a second later, and returns how many were queued. Other runs are no doubt.
 func (l *lab) healUndone(job string, times ...model.Time) int {
 	l.t.Helper()
-	l.now += second
-	request := BackfillJob{Job: key(job), Times: listOf(len(times), func(i int) BackfillTime { return BackfillTime{Time: times[i], Row: times[i]} })}
-	return l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Jobs: []BackfillJob{request}}).([]int)[0]
+	defer l.leadQueues()
+	return l.queueHeal(job, nil, times...)
 }
 
 func (l *lab) failNow() *model.Run {

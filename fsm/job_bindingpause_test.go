@@ -37,7 +37,7 @@ func TestBindingPause(t *testing.T) {
 	}{
 		"resume":         {model.OpSetPaused, SetPaused{At: l.now, Job: key("a")}},
 		"run":            {model.OpStartRun, StartRun{At: l.now, ID: "new", Job: key("a")}},
-		"retry":          {model.OpRetryRun, RetryRun{l.now, "failed", 1}},
+		"retry":          {model.OpRetryRun, RetryRun{At: l.now, ID: "failed", Number: 1}},
 		"retry --latest": {model.OpStartRun, StartRun{At: l.now, ID: "new", Job: key("a"), RetryOf: "failed"}},
 		"retry shards":   {model.OpRetryShards, RetryShards{At: l.now, ID: "failed", Task: "main", Seen: l.index}},
 		"update":         {model.OpUpdateRun, UpdateRun{l.now, "active", l.view().Job(key("a")).Version}},

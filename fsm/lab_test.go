@@ -21,6 +21,8 @@ var update = flag.Bool("update", false, "write the golden files anew")
 
 // lab is a store with a log index and a clock that tests move.
 type lab struct {
+	// unled keeps play from deciding about queued times.
+	unled  bool
 	t      testing.TB
 	store  *Store
 	index  uint64

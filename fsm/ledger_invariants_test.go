@@ -41,7 +41,7 @@ func (a *audit) ledger() {
 		a.require(stats.Backfills == count(a.v.Backfills(k, 0)), "job %s counts %d backfills", k, stats.Backfills)
 		a.require(a.jobs[k] != nil || stats.Fires == count(a.v.Fires(k)), "deleted job %s counts %d fires", k, stats.Fires)
 		if First(a.v.QueuedBackfills(k)) != nil {
-			a.require(a.jobs[k] != nil && (a.v.BackfillsBlocked(k) != "" || a.v.hasActiveRuns(k)), "nothing will start the backfills of job %s", k)
+			a.require(a.jobs[k] != nil && (a.v.BackfillsBlocked(k) != "" || a.v.hasActiveRuns(k) || TimeToPlan(a.v, k) != nil), "nothing will start the backfills of job %s", k)
 		}
 		for f := range a.v.Fires(k) {
 			if r := a.runs[f.RunID]; r != nil && f.Result != "" {

@@ -46,7 +46,7 @@ func (a *author) nonsense() (model.Opcode, any) {
 	case 11:
 		return model.OpTimeoutRuns, TimeoutRuns{at, []string{text(), ""}}
 	case 12:
-		return model.OpRetryRun, RetryRun{max(at, 1), text(), number()} // a run that is retried before 1970 gets no deadline
+		return model.OpRetryRun, RetryRun{At: max(at, 1), ID: text(), Number: number()} // a run that is retried before 1970 gets no deadline
 	case 0:
 		return model.OpDecideFires, DecideFires{at, []FireDecision{{Job: k, Version: uint64(number()), Schedule: number(), Instant: model.Time(number()), Count: number(), Arm: &Placement{}}}}
 	case 1:

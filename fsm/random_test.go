@@ -136,6 +136,11 @@ func (a *author) step() (model.Opcode, any) {
 	if s := a.crowd(v); s != nil {
 		return a.command(v, s, map[bool]string{true: "cancel", false: "succeeded"}[a.rng.IntN(3) == 0])
 	}
+	for job := range v.JobsWithQueuedBackfills() {
+		if cmd := queueDecision(v, job, a.now); cmd != nil {
+			return model.OpDecideQueuedTime, cmd
+		}
+	}
 	switch n := a.rng.IntN(100); {
 	case n < 12:
 		return a.putJob(v)
@@ -247,6 +252,9 @@ func (a *author) putJob(v *View) (model.Opcode, any) {
 	p := model.PutJobs{At: a.now}
 	i := a.rng.IntN(authorJobs)
 	s := authorSpec(i, a.rng.IntN(12))
+	if i > 0 && v.Settings().Supports(model.FeaturePlannedRedo) {
+		s.MakeUp = model.MakeUpNextRun
+	}
 	j := model.PutJob{Spec: s}
 	for range s.Schedules {
 		// Whole seconds, so that versions and schedules meet at the same instants.
@@ -561,10 +569,10 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 			}
 		}
 		if len(ended) == 0 || a.rng.IntN(8) == 0 {
-			return model.OpRetryRun, RetryRun{a.now, s.RunID, 1}
+			return model.OpRetryRun, RetryRun{At: a.now, ID: s.RunID, Number: 1}
 		}
 		r := ended[a.rng.IntN(len(ended))]
-		return model.OpRetryRun, RetryRun{a.now, r.ID, r.Retries + a.rng.IntN(3)}
+		return model.OpRetryRun, RetryRun{At: a.now, ID: r.ID, Number: r.Retries + a.rng.IntN(3)}
 	case "timeout":
 		late := TimeoutRuns{At: a.now, IDs: []string{s.RunID}}
 		for r := range v.Deadlines() {
@@ -647,6 +655,9 @@ func (a *author) explainOrBackfill(v *View) (model.Opcode, any) {
 		}
 		return model.OpNoteWaits, NoteWaits{waits}
 	case 2:
+		if b := First(v.Backfills(job, 0)); b != nil && a.rng.IntN(2) == 0 { // a late command
+			return model.OpDecideQueuedTime, DecideQueuedTime{At: a.now, Job: job, Time: b.Time, Drop: true}
+		}
 		return model.OpCancelBackfills, CancelBackfills{a.now, job}
 	}
 	times := []BackfillTime{{Time: model.Time(a.rng.IntN(4)) * second}}

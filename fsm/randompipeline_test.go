@@ -60,7 +60,7 @@ func (a *author) pipelineCommand(v *View) (model.Opcode, any) {
 		return model.OpDecideApproval, DecideApproval{At: a.now, ID: "none"}
 	}
 	r := runs[a.rng.IntN(len(runs))]
-	cmd := RetryRunWithOptions{RetryRun: RetryRun{a.now, r.ID, r.Retries + 1}, Version: v.Job(r.JobKey()).Version * uint64(min(a.rng.IntN(4), 1))}
+	cmd := RetryRunWithOptions{RetryRun: RetryRun{At: a.now, ID: r.ID, Number: r.Retries + 1}, Version: v.Job(r.JobKey()).Version * uint64(min(a.rng.IntN(4), 1))}
 	if tasks := slices.Collect(v.Tasks(r.ID)); a.rng.IntN(2) == 0 {
 		cmd.From = []string{tasks[a.rng.IntN(len(tasks))].Name}
 	}

@@ -14,6 +14,10 @@ type RetryRun struct {
 	ID string     `codec:"id"`
 	// Number is the run's count of retries after this one. A command with a number that was already applied changes nothing.
 	Number int `codec:"n"`
+	// Basis is set if the retry is safe only while no other run takes place. Loads, if set, replaces the run's last successes.
+	// Both require [model.FeaturePlannedRedo].
+	Basis *RedoBasis           `codec:"b,omitempty"`
+	Loads *model.LastSuccesses `codec:"l,omitempty"`
 }
 
 // RetryRunWithOptions is a RetryRun that can also update the job, repeat succeeded tasks, or mark tasks as done.
@@ -58,6 +62,9 @@ func applyRetryRunWithOptions(c *change, cmd *RetryRunWithOptions) (any, error) 
 	}
 	if cmd.Number <= run.Retries {
 		return run, nil
+	}
+	if err := c.checkBasis(run.JobKey(), cmd.Basis); err != nil {
+		return nil, err
 	}
 	if err := retryRun(c, run, cmd); err != nil {
 		return nil, err

@@ -65,7 +65,7 @@ func contextOfTasks(s *model.JobSpec) []byte {
 
 // updatesChild reports whether a retry with an update gives another version to the job that a task has called.
 func (v *View) updatesChild(rt *model.RunTask) bool {
-	for call := range v.openCalls(rt) {
+	for call := range v.OpenCalls(rt) {
 		if child := v.Run(call.Child); child != nil && call.State.Failed() {
 			if job := v.Job(child.JobKey()); job != nil && job.Version != child.Version {
 				return true

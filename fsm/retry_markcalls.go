@@ -34,7 +34,7 @@ type stoppedRun struct {
 // addCalls surveys the unsuccessful runs that a task has called, and reports whether there are any.
 func (s *callSurvey) addCalls(rt *model.RunTask) (found bool) {
 	s.rows += rt.Made
-	for call := range s.v.openCalls(rt) {
+	for call := range s.v.OpenCalls(rt) {
 		s.addRun(call.Child)
 		found = true
 	}

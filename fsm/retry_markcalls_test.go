@@ -116,7 +116,7 @@ func TestMarkingACallWhoseRunIsGone(t *testing.T) {
 func TestUnstartedStepsBeforeTheFeature(t *testing.T) {
 	l, _ := stoppedRollout(t)
 	l.withoutFeature(model.FeatureMarkUnstarted)
-	cmd := RetryRunWithOptions{RetryRun: RetryRun{l.now, "r", 1}, MarkDone: []string{"each"}}
+	cmd := RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, MarkDone: []string{"each"}}
 	_, err := l.view().PlanRetry(&cmd)
 	l.wantRefusal(err, "never ran")
 	l.took(l.apply(model.OpRetryRunWithOptions, cmd).Err)

@@ -254,7 +254,7 @@ func (s *approvalSearch) calledRuns(run *model.Run, t *model.Task) (children []*
 		return nil, false
 	}
 	rt := s.v.Task(run.ID, t.Name)
-	for call := range s.v.openCalls(rt) {
+	for call := range s.v.OpenCalls(rt) {
 		children = s.appendCalled(children, call.Child, t)
 	}
 	return children, len(children) > 0 && len(children) >= rt.Shards-rt.Done && (rt.Child != "" || rt.Made == rt.Shards)

@@ -13,7 +13,7 @@ import (
 // markWith retries a run as the user ada, and checks that the dry run agrees. It returns the planned actions.
 func (l *lab) markWith(id string, cmd RetryRunWithOptions) (string, error) {
 	l.t.Helper()
-	cmd.RetryRun = RetryRun{l.now, id, l.view().Run(id).Retries + 1}
+	cmd.RetryRun = RetryRun{At: l.now, ID: id, Number: l.view().Run(id).Retries + 1}
 	plan, planned := l.view().PlanRetry(&cmd)
 	err := l.entry(EncodeBy(&model.Actor{Kind: model.ActorToken, Name: "ada", At: l.now}, model.OpRetryRunWithOptions, cmd)).(Result).Err
 	if fmt.Sprint(err) != fmt.Sprint(planned) {

@@ -21,6 +21,8 @@ type retryPlan struct {
 	from    []string
 	// marks names the tasks that the retry was asked to mark as done.
 	marks []string
+	// unskipped has the tasks that run again because the run has skipped a task that it owes.
+	unskipped map[string]bool
 	// lessTrusted is set if the author of the old version may have lacked rights that the new version uses.
 	lessTrusted bool
 	// newWorkspace says why the workspace is discarded; it is empty if it is not.
@@ -72,6 +74,27 @@ func (v *View) PlanRetry(cmd *RetryRunWithOptions) (*model.RetryPlan, error) {
 		return nil, err
 	}
 	v.predictCalls(plan, cmd.At)
+	return v.describePlan(run, plan), nil
+}
+
+// PlanSteps is like [View.PlanRetry], but ignores pauses and quotas, and says nothing about called runs.
+func PlanSteps(v *View, run *model.Run, cmd *RetryRunWithOptions) (*model.RetryPlan, error) {
+	plan, err := v.planResumeOf(run, cmd)
+	if err != nil {
+		return nil, err
+	}
+	return v.describePlan(run, plan), nil
+}
+
+// planResumeOf is planRetry without the checks of pauses and quotas.
+func (v *View) planResumeOf(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
+	if err := v.mayRetry(run, cmd.At); err != nil {
+		return nil, err
+	}
+	return v.planRetrySteps(run, cmd)
+}
+
+func (v *View) describePlan(run *model.Run, plan *retryPlan) *model.RetryPlan {
 	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.whyEmptyWorkspace()}
 	for _, step := range plan.steps {
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
@@ -86,7 +109,7 @@ func (v *View) PlanRetry(cmd *RetryRunWithOptions) (*model.RetryPlan, error) {
 	for _, rt := range v.removedTasks(run.ID, plan.now) {
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: rt.Name, Action: model.RetryRemoves, Reason: "the job no longer has it"})
 	}
-	return out, nil
+	return out
 }
 
 func (v *View) planRetry(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
@@ -103,10 +126,16 @@ func (v *View) planRetry(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, 
 func (v *View) planRetrySteps(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
 	old := v.Version(run.JobKey(), run.Version)
 	p := &retryPlan{run: new(*run), old: old, now: old, updates: cmd.Version != 0, from: cmd.From, marks: cmd.MarkDone}
+	if cmd.Loads != nil {
+		p.run.LastSuccess, p.run.TaskLastSuccess = cmd.Loads.Job, cmd.Loads.Tasks
+	}
 	if p.hasOptions() {
 		if err := v.planOptions(p, cmd.Version); err != nil {
 			return nil, err
 		}
+	}
+	if v.supports(model.FeaturePlannedRedo) {
+		v.planOwed(p, run)
 	}
 	v.planWorkspace(p)
 	v.planSteps(p)
@@ -142,17 +171,13 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 			return err
 		}
 	}
-	tasks := model.NewGraph(p.now.Spec()).Tasks
-	for _, name := range slices.Concat(p.from, p.marks) {
-		if tasks[name] != nil {
-			continue
+	if err := p.now.CheckTasks(p.from); err != nil {
+		return err
+	}
+	for _, name := range p.marks {
+		if err := p.now.CheckTasks([]string{name}); err != nil {
+			return fmt.Errorf("%w%s", err, v.hintAtCalledStep(p.run, name))
 		}
-		hint := ""
-		if slices.Contains(p.marks, name) {
-			hint = v.hintAtCalledStep(p.run, name)
-		}
-		return fmt.Errorf("%w: version %d of job %s has no task %q; it has %s%s",
-			model.ErrInvalid, p.now.Version, key, model.Clip(name, model.MaxNameLength), few(slices.Sorted(maps.Keys(tasks))), hint)
 	}
 	return nil
 }
@@ -280,6 +305,8 @@ func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTas
 		return model.RetryAdds, "it is new"
 	case chosen:
 		return model.RetryRepeats, "it was named with --from-task"
+	case p.unskipped[t.Name]:
+		return model.RetryRepeats, "the work that had failed was skipped"
 	case step.hangs > 0 && rt.State == model.TaskUpstreamFailed:
 		return model.RetryRepeats, "it has not run yet"
 	case step.marked > 0:

@@ -42,7 +42,7 @@ func TestARetryWithTheCurrentVersion(t *testing.T) {
 			l, job := failedChain(t)
 			c.change(&job)
 			version, before := l.put(job).Version, l.view().Run("r")
-			cmd := RetryRunWithOptions{RetryRun: RetryRun{l.now, "r", 1}, Version: version, From: c.from}
+			cmd := RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: version, From: c.from}
 			plan, err := l.view().PlanRetry(&cmd)
 			if applied := l.apply(model.OpRetryRunWithOptions, cmd).Err; err != nil || applied != nil {
 				l.wantRefusal(err, c.want)

@@ -107,7 +107,7 @@ func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model
 	c.putTask(&done)
 	c.putRun(&r)
 	notifyTask(c, &r, &done)
-	if r.State == model.RunFailed && r.TasksFailed == 0 && !hasMore && (!r.TimedOut || c.endedInTime(&r)) {
+	if r.State == model.RunFailed && r.TasksFailed == 0 && !hasMore && c.SkippedOwed(&r) == nil && (!r.TimedOut || c.endedInTime(&r)) {
 		succeedLate(c, &r, at)
 	}
 }

@@ -105,6 +105,9 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 			return err
 		}
 		r.Retries++
+		if c.supports(model.FeaturePlannedRedo) {
+			r.Owed = c.owedAfter(run)
+		}
 		r.RetryWait += c.retryWait(r.StartedAt, r.EndedAt, at)
 		reactivate(c, &r, at)
 	}

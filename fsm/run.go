@@ -180,10 +180,11 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		r.State = model.RunFailed
 	case r.Cancelling:
 		r.State = model.RunCancelled
-	case r.TasksFailed > 0:
+	case r.TasksFailed > 0, c.SkippedOwed(&r) != nil:
 		r.State = model.RunFailed
 	default:
 		r.State, r.Idle = model.RunSucceeded, c.isIdle(&r)
+		r.Owed = nil
 	}
 	r.SkippedLoad = skippedLoad(c, &r)
 	if c.supports(model.FeatureCauses) {

@@ -291,6 +291,9 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 			return causeOfTask(t)
 		}
 	}
+	if tasks := c.SkippedOwed(r); tasks != nil {
+		return &model.Cause{Kind: model.CauseSkipped, Task: tasks[0], Text: "task " + tasks[0] + " had failed, and was now skipped"}
+	}
 	return nil
 }
 

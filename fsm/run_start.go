@@ -48,6 +48,8 @@ type StartRun struct {
 	For *BackfillTime `codec:"fo,omitempty"`
 	// Selection limits the run to some nodes. It has been checked against Version, and requires FeatureNodeSelections.
 	Selection *model.RunSelection `codec:"sel,omitempty"`
+	// Basis is as in [RetryRun].
+	Basis *RedoBasis `codec:"ba,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -75,7 +77,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if cmd.Version != 0 && cmd.Version != job.Version {
 		return nil, model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
-	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd)); err != nil {
+	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd), c.checkBasis(cmd.Job, cmd.Basis)); err != nil {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
@@ -278,6 +280,7 @@ func defaulted(spec *model.JobSpec, given map[string]string) (names []string) {
 func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string, at model.Time) *model.Run {
 	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.OverlapIn(v.Settings().Format)}
 	run.SetOrigin(origin)
+	run.Owed = v.owedByNewRun(job.Key(), origin)
 	run.Params, _ = spec.ResolveLoggedParams(nil)
 	run.OverlapGroup = spec.OverlapGroupOf(run.Params)
 	return run

@@ -566,6 +566,15 @@ func pipelineCases() []scaleCase {
 			shard := First(s.store.Read().TimedWaits())
 			return DecideApproval{At: start, ID: run, Task: shard.Task, Attempt: shard.Current.Number, Approve: true}
 		}},
+		{op: model.OpDecideQueuedTime, name: "largest run", command: func(s *scaledLab) any { return queueDecision(s.view(), key("a"), s.now) },
+			state: largestJob.then(func(s *scaledLab) {
+				job := s.largestJob()
+				job.MakeUp = model.MakeUpNextRun
+				s.put(job)
+				s.must(model.OpQueueBackfills, s.backfillTimes(0, 1))
+				s.endAll(model.AttemptFailed)
+				s.queueHeal("a", &model.Answer{}, 1)
+			})},
 		{op: model.OpRetryRunWithOptions, name: "largest run", command: fixed(RetryRunWithOptions{RetryRun: RetryRun{At: later, ID: run, Number: 1}, Version: 2}),
 			state: failedRun.then(func(s *scaledLab) {
 				job := s.largestJob()

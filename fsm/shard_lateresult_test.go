@@ -228,7 +228,7 @@ func TestALateSuccessAfterTheLossStartedOtherWork(t *testing.T) {
 	t.Run("a task, before a retry", func(t *testing.T) {
 		l := newLossLab(t, cleanup, true)
 		l.finish("cleanup", model.AttemptSucceeded)
-		l.must(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1})
+		l.must(model.OpRetryRun, RetryRun{At: l.now, ID: l.run.ID, Number: 1})
 		l.took(l.returns(model.AttemptSucceeded))
 		l.want(model.RunRunning, model.ShardPending, false, "the loss had already started task cleanup")
 	})
@@ -263,7 +263,7 @@ func TestALateSuccessOfARunThatMayNotResume(t *testing.T) {
 				if r := l.view().Run(l.run.ID); !strings.Contains(r.Reason, "not resumed because "+why) || r.Failure.String() != r.Reason {
 					l.t.Errorf("the run failed because %q, with the cause %q", r.Reason, r.Failure)
 				}
-				if l.apply(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1}).Err == nil {
+				if l.apply(model.OpRetryRun, RetryRun{At: l.now, ID: l.run.ID, Number: 1}).Err == nil {
 					l.wantTasks(map[string]model.TaskState{"a": model.TaskSucceeded, "next": model.TaskPending})
 				}
 			})
@@ -316,7 +316,7 @@ func TestALostAttemptWhoseVersionIsGone(t *testing.T) {
 		l.put(withAgeLimit(s))
 	}
 	for op, retry := range map[model.Opcode]any{
-		model.OpRetryShards: RetryShards{At: l.now, ID: l.run.ID, Task: "a", Seen: l.index}, model.OpRetryRun: RetryRun{l.now, l.run.ID, 1},
+		model.OpRetryShards: RetryShards{At: l.now, ID: l.run.ID, Task: "a", Seen: l.index}, model.OpRetryRun: RetryRun{At: l.now, ID: l.run.ID, Number: 1},
 	} {
 		if err := l.apply(op, retry).Err; !errors.Is(err, model.ErrConflict) {
 			t.Errorf("opcode %d: %v", op, err)
@@ -376,7 +376,7 @@ func BenchmarkLateResults(b *testing.B) {
 	for _, size := range [][3]int{{1, 500, 300}, {1, 500, 3000}, {1, 5000, 0}, {100, 1, 3000}} {
 		l, late := manyLosses(b, size[0], size[1], size[2])
 		for name, entry := range map[string][]byte{
-			"report": l.encode(model.OpReportAttempts, late), "retry": l.encode(model.OpRetryRun, RetryRun{l.now, "run", 1}),
+			"report": l.encode(model.OpReportAttempts, late), "retry": l.encode(model.OpRetryRun, RetryRun{At: l.now, ID: "run", Number: 1}),
 		} {
 			b.Run(fmt.Sprintf("%s/tasks=%d,shards=%d,chain=%d", name, size[0], size[1], size[2]), func(b *testing.B) {
 				for b.Loop() {
@@ -390,7 +390,7 @@ func BenchmarkLateResults(b *testing.B) {
 func TestALateSuccessAndWhatPeopleDidMeanwhile(t *testing.T) {
 	t.Run("retry", func(t *testing.T) {
 		bothStarts(t, onLoss(model.OnLossFail, task("a")), func(l *lossLab) {
-			l.must(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1})
+			l.must(model.OpRetryRun, RetryRun{At: l.now, ID: l.run.ID, Number: 1})
 			l.took(l.returns(model.AttemptSucceeded))
 			l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
 			if stats := l.view().Stats(key("j")); stats.FailedInRow != 0 || len(slices.Collect(l.view().AlertsOf(key("chat")))) > 0 {

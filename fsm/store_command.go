@@ -152,6 +152,7 @@ var dispatch = makeDispatch(
 	def(model.OpNoteRefusedCall, "note_refused_call", applyNoteRefusedCall),
 	def(model.OpRunCommand, runCommandName, applyRunCommand),
 	def(model.OpSetNodeLabels, "set_node_labels", applySetNodeLabels),
+	def(model.OpDecideQueuedTime, "decide_queued_time", applyDecideQueuedTime),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

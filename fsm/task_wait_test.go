@@ -46,7 +46,7 @@ func TestARetryKeepsAConditionUnlessADependencyRunsAgain(t *testing.T) {
 		t.Errorf("an answer from before the retry: %v", err)
 	}
 	l.took(l.decideWait("r", "build", WaitSkip))
-	l.wantStates("r", "succeeded: build=skipped check=succeeded")
+	l.wantStates("r", "failed: build=skipped check=succeeded") // the retry owes the task that had failed
 }
 
 func TestAWaitingFirstTaskLeavesOverlapToANode(t *testing.T) {

@@ -58,6 +58,10 @@ type Backfill struct {
 	Again bool `codec:"ag,omitempty" json:"-"`
 	// Resumes is set if the queued time continues its failed run, provided that a part of that run has succeeded.
 	Resumes bool `codec:"rs,omitempty" json:"-"`
+	// Answer is the person's answer to the doubts about a queued time, if any.
+	Answer *Answer `codec:"aw,omitempty" json:"-"`
+	// Repeats is set if an earlier request has asked to repeat the time, so that no later run covers it.
+	Repeats bool `codec:"rp,omitempty" json:"-"`
 	// Uncounted is true if the latest run does not decide whether the time is done, because it is a side run or was
 	// cancelled before it started.
 	Uncounted bool `codec:"un,omitempty" json:"uncounted,omitempty"`

@@ -50,6 +50,7 @@ const (
 	CauseStartFailed = "start_failed"
 	CauseCancelled   = "cancelled"
 	CauseResultLost  = "result_lost" // an executor stopped running a handler without reporting its result
+	CauseSkipped     = "skipped"     // the run has skipped a task whose failure it was to make up
 )
 
 // Kinds of causes for which a task waits without a node, or has failed at the end of such a wait.

@@ -21,6 +21,7 @@ var choices = map[string][]string{
 	"otherwise":         {OtherwiseSkip, OtherwiseNext, OtherwisePrevious},
 	"overlap":           OverlapPolicies(),
 	"placement":         {PlaceByWeight, PlaceLeastLoaded},
+	"make_up":           {MakeUpKeep, MakeUpAgain, MakeUpNextRun},
 	"pull":              {PullMissing, PullAlways, PullNever},
 	"region_policy":     {RegionPrefer, RegionRequire},
 	"routing":           Routings(),

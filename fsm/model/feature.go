@@ -481,3 +481,10 @@ const (
 	// FeatureRevisions refuses an edit of a receiver, a pool or a calendar that has changed since it was read.
 	FeatureRevisions Feature = 11
 )
+
+// Features of log format 12.
+const (
+	// FeaturePlannedRedo lets the leader plan the queued times that have earlier work, allows make_up, and fails a run that
+	// skips a task whose failure it was to make up. A later success covers a time only if the job declares that.
+	FeaturePlannedRedo Feature = 12
+)

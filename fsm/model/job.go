@@ -195,6 +195,10 @@ type JobSpec struct {
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
 	// OverlapBy names parameters. The overlap policy then applies only among runs that have the same values for them.
 	OverlapBy []string `codec:"ob,omitempty" json:"overlap_by,omitempty"`
+	// MakeUp says how a failed run is made up if rota has doubts about resuming it: keep resumes it although other runs have
+	// taken place since, and again starts a new run. With next_run, each run does all outstanding work, so a later success
+	// covers earlier times. By default, a person is asked.
+	MakeUp string `codec:"mu,omitempty" json:"make_up,omitempty"`
 	// Placing applies to every task.
 	Placing
 }

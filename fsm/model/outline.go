@@ -28,6 +28,8 @@ type Outline struct {
 	ReadsLastSuccess bool
 	// ReadsTaskLastSuccess is true if a task refers to run.task_last_success.
 	ReadsTaskLastSuccess bool
+	// MakesUpByNextRun is true if the job has make_up = "next_run".
+	MakesUpByNextRun bool
 	// PerNode is true if a task has a shard for each node.
 	PerNode bool
 	// Repeat is the delay of the repeat trigger, or 0.
@@ -36,6 +38,7 @@ type Outline struct {
 
 func outlineOf(s *JobSpec, encoded []byte) Outline {
 	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused, Repeat: s.RepeatDelay()}
+	o.MakesUpByNextRun = s.MakeUp == MakeUpNextRun
 	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
 	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.ReadsLastSuccess()
 	o.ReadsTaskLastSuccess = bytes.Contains(encoded, []byte(TaskLastSuccessReference)) && s.ReadsTaskLastSuccess()

@@ -36,6 +36,12 @@ type RetryPlan struct {
 	// Unstarted lists, for each task that would be marked as done, the steps of called runs that the mark would pass
 	// although they never ran.
 	Unstarted map[string][]UnstartedStep `json:"unstarted,omitempty"`
+	// Question is set if the retry would be refused until a person has answered it.
+	Question *Question `json:"question,omitempty"`
+	// Notes lists the doubts that do not keep the retry from starting.
+	Notes []Doubt `json:"notes,omitempty"`
+	// NewRun is true if the job's make_up answers the doubts with a new run, as latest would start. The tasks are then empty.
+	NewRun bool `json:"new_run,omitempty"`
 }
 
 // TaskRetry describes the effect that a retry would have on one task.

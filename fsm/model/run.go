@@ -261,6 +261,8 @@ type Run struct {
 	FollowsMakeUp bool `codec:"fm,omitempty" json:"-"`
 	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up.
 	WaitsForMakeUp bool `codec:"wm,omitempty" json:"-"`
+	// Owed lists the first 100 tasks that had failed in the work that this run repeats. The run fails if it skips one of them.
+	Owed []string `codec:"ow,omitempty" json:"owed,omitempty"`
 	// Archived is true if the run was read from the archive. Such a run cannot be retried.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }

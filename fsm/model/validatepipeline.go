@@ -17,6 +17,7 @@ func (v *validator) pipeline(s *JobSpec, byName map[string]*Task) {
 		v.add("timezone", "the schedules have different time zones, so run.time has none: set timezone in the job")
 	}
 	v.workspace(s)
+	v.choice("make_up", s.MakeUp)
 	v.files("file", s.Files)
 	switch t := byName[s.OutputFrom]; {
 	case s.OutputFrom == "":

@@ -133,6 +133,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 		l.updateNodeFaults,
 		l.assignSuccessDates,
 		l.continueBacklog,
+		l.decideQueuedTimes,
 		l.expireWaits,
 		l.endPauses,
 		l.evaluateWaits,

@@ -132,10 +132,12 @@ func (e *editor) put(s model.Schedule) {
 
 func (e *editor) backfill() {
 	state := &report.State{View: e.store.Read(), Now: e.now()}
-	past, err := state.ToBackfill(key("pay"), model.Range{From: epoch, To: e.now()}, 1, false, nil)
+	pay := model.Selector{Namespace: model.DefaultNamespace, Name: "pay"}
+	plan, err := state.ToBackfill(report.MakeUpRequest{Jobs: pay, Range: model.Range{From: epoch, To: e.now()}}, 1)
 	if err != nil {
 		e.t.Fatal(err)
 	}
+	past := plan.Jobs[0]
 	e.apply(model.OpQueueBackfills, fsm.QueueBackfills{At: e.now(), Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{{Job: key("pay"), Times: past.Times}}})
 }
 

@@ -144,9 +144,31 @@ func (s *State) noteMoves(p *PastTimes) {
 // ToBackfill returns the times that a job's schedules, as they are now, have in a past range. That includes times from
 // before the job existed, but none that not_before, not_after, a blackout or only_on excludes. Without again it also
 // leaves out the times of which it is not known whether they ran.
-// params are the parameters that the request gives to the runs.
-func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool, params map[string]string) (*PastTimes, error) {
-	if err := s.CheckBackfill(key, params); err != nil {
+func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
+	key := model.JobKey{Namespace: req.Jobs.Namespace, Name: req.Jobs.Name}
+	job, err := s.timesToBackfill(key, req, parallel)
+	if err != nil {
+		return nil, err
+	}
+	p := &makeUpPlanner{
+		pastState: &pastState{state: s, memory: s, knowsRestore: map[model.JobKey]bool{}}, MakeUpRequest: req, verb: "backfill",
+		redo: s.redoPlanner(), plan: pastTimesByJob{key: job}, found: map[model.JobKey][]undoneTime{},
+	}
+	job.Times = slices.DeleteFunc(job.Times, func(t fsm.BackfillTime) bool {
+		row, b := cmp.Or(s.Fire(key, t.Time), s.Fire(key, t.Row)), s.Backfill(key, t.Time)
+		hasRun := row != nil && !row.Healable() || b != nil && (b.Queued || b.Counted().RunID != "")
+		if !hasRun && !req.Again { // otherwise Apply leaves the time out, or the request has answered all doubts
+			p.add(undoneTime{BackfillTime: t, job: key, way: wayNotRun, row: row, request: b})
+		}
+		return !hasRun && !req.Again
+	})
+	return p.finish(nil, false)
+}
+
+// timesToBackfill returns the times for ToBackfill, before they are planned.
+func (s *State) timesToBackfill(key model.JobKey, req MakeUpRequest, parallel int) (*PastTimes, error) {
+	r, again := req.Range, req.Again
+	if err := s.CheckBackfill(key, req.Params); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
@@ -185,10 +207,6 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 		}
 	}
 	s.addFollowerTimes(p, r)
-	s.finish(p, params)
-	if !again {
-		s.leaveOutFullLoads(p, params)
-	}
 	return p, nil
 }
 

@@ -46,7 +46,7 @@ func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	}
 	same(t, "a part of a row", heal(4, model.ReasonMissed), []int{4, 5})
 	same(t, "any reason", heal(3), []int{3, 4, 5, 6})
-	p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false, nil)
+	p, err := w.toBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestPastTimesOfOverlappingRanges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	filled, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, false, nil)
+	filled, err := w.toBackfill(fsmtest.Key("a"), r, 1, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func TestBackfillOfForgottenTimes(t *testing.T) {
 	w.now += 8 * day
 	w.prune("a")
 	for again, want := range map[bool]int{false: 0, true: 2} {
-		if p, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, again, nil); err != nil || len(p.Times) != want || p.LeftOut != 2-want {
+		if p, err := w.toBackfill(fsmtest.Key("a"), r, 1, again); err != nil || len(p.Times) != want || p.LeftOut != 2-want {
 			t.Errorf("again %v: %+v, %v", again, p, err)
 		}
 	}
@@ -101,7 +101,7 @@ func TestBackfillIsRefused(t *testing.T) {
 		job      string
 		parallel int
 	}{"no schedule": {"manual", 1}, "one at a time": {"a", 2}, "more than 100000": {"a", 1}, "not found": {"b", 1}} {
-		if _, err := w.state().ToBackfill(fsmtest.Key(c.job), model.Range{From: 1, To: midnight}, c.parallel, false, nil); !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := w.toBackfill(fsmtest.Key(c.job), model.Range{From: 1, To: midnight}, c.parallel, false); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
@@ -114,7 +114,7 @@ func TestBackfillAfterAChangeOfJitter(t *testing.T) {
 	w.now += hour / 2
 	spec.Schedules[0].Jitter = model.Duration(hour / 12)
 	w.Put(w.now, spec)
-	if p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false, nil); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
+	if p, err := w.toBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
 		t.Errorf("%+v, %v", p, err)
 	}
 }
@@ -146,7 +146,7 @@ func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
 			t.Errorf("heal for %v: %+v, %v", reasons, jobs, err)
 		}
 	}
-	if p, err := w.state().ToBackfill(spec.Key(), r, 1, false, nil); err != nil || len(p.Times) != 2 {
+	if p, err := w.toBackfill(spec.Key(), r, 1, false); err != nil || len(p.Times) != 2 {
 		t.Errorf("backfill: %+v, %v", p, err)
 	}
 }
@@ -160,7 +160,7 @@ func TestBackfillRespectsBoundsAndBlackouts(t *testing.T) {
 	)
 	w.Do(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: make([]model.Time, 3)}}})
 	for _, again := range []bool{false, true} {
-		p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - 8*hour, To: midnight}, 1, again, nil)
+		p, err := w.toBackfill(fsmtest.Key("a"), model.Range{From: midnight - 8*hour, To: midnight}, 1, again)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -180,7 +180,7 @@ func TestPastTimesKnowTheirJitter(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, "jitter of a healed time", healed[0].Times[0].Jitter, want)
-	p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight - hour, To: midnight}, 1, false, nil)
+	p, err := w.toBackfill(spec.Key(), model.Range{From: midnight - hour, To: midnight}, 1, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -240,4 +240,13 @@ func TestWhyReportsABlockedQueue(t *testing.T) {
 	if why := fmt.Sprint(w.state().WhyJob(w.state().Catalog().Job(blocking.Key()), time.UTC)); !strings.Contains(why, `queue is blocked, because param "p"`) {
 		t.Error(why)
 	}
+}
+
+// toBackfill returns the times that a backfill of one job would queue.
+func (w *world) toBackfill(key model.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
+	plan, err := w.state().ToBackfill(MakeUpRequest{Jobs: selectorOf(key), Range: r, Again: again}, parallel)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Jobs[0], nil
 }

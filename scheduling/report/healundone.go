@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/redo"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -20,52 +22,14 @@ type undoneTime struct {
 	way     string
 	row     *model.Fire
 	request *model.Backfill
-	// resumes is the run that a make-up would continue. The others are as in [api.UndoneTime].
-	resumes, leftOut, fix string
-	needsParams           bool
+	plan    *redo.Plan
 }
+
+// wayNotRun is the way of a time that a backfill selects because it has had no run.
+const wayNotRun = "not_run"
 
 func timeOfRequest(b *model.Backfill) fsm.BackfillTime {
 	return fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter, Moved: b.Moved}
-}
-
-// MakeUpRequest selects the times that a heal, or a backfill of failed times, makes up.
-type MakeUpRequest struct {
-	Jobs model.Selector
-	model.Range
-	// Node, if set, selects only the undone times that this node is involved in.
-	Node string
-	// Again takes the times that would be left out because making them up may repeat work.
-	Again bool
-	// Params are given to the runs.
-	Params map[string]string
-}
-
-// MakeUps is the plan of a [MakeUpRequest].
-type MakeUps struct {
-	Jobs []*PastTimes
-	// Listed describes the first [api.MaxUndoneTimes] times, beginning with those that are left out.
-	Listed []api.UndoneTime
-	// Undecided counts the times that are left out until a person decides about them.
-	Undecided int
-}
-
-// makeUpPlanner collects the times of a request.
-type makeUpPlanner struct {
-	*pastState
-	MakeUpRequest
-	query          catalog.FireQuery
-	plan           pastTimesByJob
-	schedules      map[model.JobKey]*pastSchedules
-	taken, leftOut []undoneTime
-}
-
-func (s *State) planner(req MakeUpRequest, class func(model.Class) bool) *makeUpPlanner {
-	q := catalog.FireQuery{Jobs: req.Jobs, Range: req.Range, Class: class}
-	return &makeUpPlanner{
-		pastState: s.withPastTimes(q, maxTimes), MakeUpRequest: req, query: q, plan: pastTimesByJob{},
-		schedules: map[model.JobKey]*pastSchedules{},
-	}
 }
 
 // ToHeal returns the past times that were skipped for one of the reasons. Without any, it takes the times whose work is
@@ -73,7 +37,10 @@ func (s *State) planner(req MakeUpRequest, class func(model.Class) bool) *makeUp
 func (s *State) ToHeal(req MakeUpRequest, reasons []string) (*MakeUps, error) {
 	p := s.planner(req, func(c model.Class) bool {
 		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
-	})
+	}, "heal")
+	if len(reasons) > 0 {
+		p.flags = []string{"--reason", strings.Join(reasons, ",")}
+	}
 	everyRow := func(*model.Fire) bool { return true }
 	err := p.state.eachTimeOfRows(p.query, everyRow, slices.Contains(reasons, model.ReasonCalendar), p.plan, func(row *model.Fire, t fsm.BackfillTime) {
 		skipped := undoneTime{BackfillTime: t, job: row.JobKey(), way: model.OutcomeSkipped, row: row, request: p.state.Backfill(row.JobKey(), t.Time)}
@@ -87,18 +54,20 @@ func (s *State) ToHeal(req MakeUpRequest, reasons []string) (*MakeUps, error) {
 			p.add(skipped)
 		}
 	})
-	p.taken = nil // a heal of skipped times lists only those that it leaves out
-	return p.result(err)
+	p.noteMissingRows(p.plan, p.query)
+	return p.finish(err, false)
 }
 
 // ToMakeUp returns the times that have failed, were cancelled or were missed.
 func (s *State) ToMakeUp(req MakeUpRequest) (*MakeUps, error) {
-	p := s.planner(req, model.Class.IsMishap)
-	return p.result(p.state.eachUndoneTime(p.query, p.plan, func(t undoneTime) {
+	p := s.planner(req, model.Class.IsMishap, "heal", "--undone")
+	err := p.state.eachUndoneTime(p.query, p.plan, func(t undoneTime) {
 		if req.Node == "" || t.way == model.UndoneQueued || p.state.involvesNode(t, req.Node) {
 			p.add(t)
 		}
-	}))
+	})
+	p.noteMissingRows(p.plan, p.query)
+	return p.finish(err, true)
 }
 
 // ToRepeat returns the times of one job whose latest run has failed. It does not consult the schedules.
@@ -110,7 +79,7 @@ func (s *State) ToRepeat(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	if err := checkParallel(s.LatestVersion(key).Spec(), parallel); err != nil {
 		return nil, err
 	}
-	p := s.planner(req, func(c model.Class) bool { return c.Result() == model.RunFailed })
+	p := s.planner(req, func(c model.Class) bool { return c.Result() == model.RunFailed }, "backfill", "--failed")
 	p.plan.of(key)
 	for b := range p.state.Backfills(key, req.From) {
 		row := undone.RowOf(p.state.View, b)
@@ -122,58 +91,18 @@ func (s *State) ToRepeat(req MakeUpRequest, parallel int) (*MakeUps, error) {
 			p.add(t)
 		case fsm.HasFailed(p.state.View, row, b, true):
 			p.add(t)
+		case fsm.IsOnlyCovered(p.state.View, row, b):
+			p.plan.of(key).Covered++
 		}
 	}
 	everyRow := func(f *model.Fire) bool {
 		return p.state.Backfill(key, f.ScheduledAt) == nil && fsm.HasFailed(p.state.View, f, nil, false)
 	}
-	return p.result(p.state.eachTimeOfRows(p.query, everyRow, false, p.plan, func(row *model.Fire, t fsm.BackfillTime) {
+	err := p.state.eachTimeOfRows(p.query, everyRow, false, p.plan, func(row *model.Fire, t fsm.BackfillTime) {
 		p.add(undoneTime{BackfillTime: t, job: key, way: model.UndoneFailed, row: row})
-	}))
-}
-
-// add takes a time into the plan, or leaves it out. Apply leaves out a time that is queued, but the caller can wait for it.
-func (p *makeUpPlanner) add(t undoneTime) {
-	job := p.plan.of(t.job)
-	if t.way != model.UndoneQueued {
-		t.Archived = p.verdictFor(t)
-		t.leftOut, t.fix = p.reasonToLeaveOut(&t)
-	}
-	switch {
-	case t.leftOut != "":
-		job.LeftOut++
-		p.leftOut = append(p.leftOut, t)
-		return
-	case t.way != model.UndoneQueued:
-		p.taken = append(p.taken, t)
-	}
-	job.Times = append(job.Times, t.BackfillTime)
-}
-
-// result finishes the plan, unless the search has returned an error.
-func (p *makeUpPlanner) result(err error) (*MakeUps, error) {
-	if p.truncated {
-		err = errTooMany
-	}
-	if err != nil {
-		return nil, err
-	}
-	p.noteMissingRows(p.plan, p.query)
-	m := &MakeUps{Jobs: p.state.finishAll(p.plan, p.Params), Undecided: len(p.leftOut)}
-	p.taken = slices.DeleteFunc(p.taken, func(t undoneTime) bool {
-		_, stays := slices.BinarySearchFunc(p.plan[t.job].Times, t.Time, func(b fsm.BackfillTime, t model.Time) int { return cmp.Compare(b.Time, t) })
-		return !stays
 	})
-	for _, times := range [][]undoneTime{p.leftOut, p.taken} {
-		slices.SortFunc(times, func(a, b undoneTime) int {
-			return cmp.Or(catalog.CompareKeys(a.job, b.job), cmp.Compare(a.Time, b.Time))
-		})
-		times = slices.CompactFunc(times, func(a, b undoneTime) bool { return a.job == b.job && a.Time == b.Time })
-		for _, t := range times[:min(len(times), api.MaxUndoneTimes-len(m.Listed))] {
-			m.Listed = append(m.Listed, p.state.describeUndone(t))
-		}
-	}
-	return m, nil
+	p.noteMissingRows(p.plan, p.query)
+	return p.finish(err, true)
 }
 
 // CountUndone counts the times of a range whose latest run has ended in one of the given ways. It returns nil if there
@@ -218,15 +147,21 @@ func (s *State) UnscheduledFailures(req MakeUpRequest) (count int) {
 }
 
 // eachUndoneTime visits the undone times in the rows that match a query, and those that have no such row. It notes in
-// plan the times that it cannot determine.
+// plan the times that it cannot determine, and those that are covered.
 func (s *State) eachUndoneTime(q catalog.FireQuery, plan pastTimesByJob, visit func(undoneTime)) error {
 	check := func(key model.JobKey, t fsm.BackfillTime, row *model.Fire) {
 		request := s.Backfill(key, t.Time)
 		if way := undone.WayOf(s.View, row, request); way != "" {
 			visit(undoneTime{BackfillTime: t, job: key, way: way, row: row, request: request})
+		} else if fsm.IsOnlyCovered(s.View, row, request) {
+			plan.of(key).Covered++
 		}
 	}
 	chosen := func(f *model.Fire) bool {
+		if f.Until != 0 && f.HealedBy == "" && fsm.IsOnlyCovered(s.View, f, nil) {
+			_, count := s.timesOf(f, q.Range, 0)
+			plan.of(f.JobKey()).Covered += count
+		}
 		return f.Until == 0 || fsm.UndoneAs(s.View, f, nil) != "" || f.HealedBy != ""
 	}
 	err := s.eachTimeOfRows(q, chosen, false, plan, func(row *model.Fire, t fsm.BackfillTime) {
@@ -257,6 +192,8 @@ func (s *State) otherRequests(jobs model.Selector, r model.Range) iter.Seq[*mode
 // latest returns the ID of the time's latest run, and the cause of its failure or of the skip. Both may be unknown.
 func (t undoneTime) latest(v *fsm.View) (runID string, cause *model.Cause) {
 	switch runID = fsm.LatestRun(t.row, t.request).RunID; {
+	case t.way == wayNotRun:
+		return "", nil
 	case t.way == model.UndoneMissed || t.way == model.OutcomeSkipped:
 		return "", t.row.Cause
 	case t.row != nil && t.row.RunID == runID:
@@ -272,88 +209,12 @@ func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 	return api.UndoneTime{
 		JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.SucceededWork(s.View, s.Run(runID)),
 		MayHaveRun: t.way == model.UndoneFailed && (cause.Is(model.CauseNodeLost) || cause.Is(model.CauseResultLost)),
-		Resumes:    t.resumes != "", LeftOut: t.leftOut, NeedsParams: t.needsParams, Fix: t.fix,
 	}
-}
-
-// reasonToLeaveOut explains why a time must not be made up without a person's decision, and returns a command with which
-// the person can continue its run, if there is one. Otherwise it notes in t the run that would be resumed.
-func (p *makeUpPlanner) reasonToLeaveOut(t *undoneTime) (why, fix string) {
-	runID, _ := t.latest(p.state.View)
-	b := t.request
-	t.needsParams = len(p.Params) == 0 && (t.row.HadParams() || b != nil && b.HadParams && b.RunID == runID)
-	if t.needsParams {
-		return p.state.text("its run was given params, which a new run would not get"), "rota retry " + runID
-	}
-	if p.Again {
-		return "", ""
-	}
-	if len(p.Params) > 0 {
-		return p.whyFullLoad(*t), ""
-	}
-	if p.state.hasUncountedSuccess(runID) {
-		return p.state.text("a lost node has reported a success that did not count"), "rota why " + runID
-	}
-	if why := p.whyUnknown(*t); why != "" {
-		return why, ""
-	}
-	m := fsm.PlanMakeUp(p.state.View, t.row, t.request, p.state.Now)
-	reloads := fsm.RepeatedLoads(p.state.View, t.job, t.Time, t.row, t.request, m.RunID)
-	switch {
-	case m.RunID != "" && p.isArchived(t.request):
-		return p.state.text("a part of run %s may have succeeded, and only the archive has its result", m.RunID), ""
-	case m.Task != "":
-		return p.state.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.state.text)), fromTaskCommand(m)
-	case m.Unsafe != nil:
-		return p.state.text("run %s cannot be resumed safely: %s", m.RunID, m.Unsafe.In(p.state.text)), ""
-	case len(reloads) > 0:
-		why = p.state.text("a later run has loaded its period, and task %s would load it again", reloads[0])
-		return cmp.Or(p.whyFullLoad(*t), why), p.state.markDoneCommand(runID, reloads)
-	case m.RunID == "":
-		return p.whyFullLoad(*t), ""
-	default:
-		t.resumes = m.RunID
-	}
-	return "", ""
-}
-
-// fromTaskCommand returns the command that repeats a run from the task that makes resuming it unsafe.
-func fromTaskCommand(m fsm.MakeUp) string {
-	return "rota retry " + m.RunID + " --update --from-task " + m.Task
-}
-
-// markDoneCommand returns the command that continues a run without the given tasks, or "" unless all of them have failed.
-func (s *State) markDoneCommand(runID string, tasks []string) string {
-	command := "rota retry " + runID
-	for _, name := range tasks {
-		if task := s.Task(runID, name); task == nil || task.State != model.TaskFailed {
-			return ""
-		}
-		command += " --mark-done " + name
-	}
-	return command
 }
 
 // healCommand returns the command that previews the make-up of one time. job names the job on the command line.
 func healCommand(job string, at model.Time) string {
 	return (&model.Undone{From: at}).Command(job) + " --to " + at.Add(model.Duration(time.Second)).Seconds()
-}
-
-func retryLatestCommand(r *model.Run) string { return "rota retry " + r.ID + " --latest" }
-
-func withAgain(healCommand string) string { return healCommand + " --again" }
-
-// hasUncountedSuccess reports whether a shard of a run has failed although its lost node later reported a success.
-func (s *State) hasUncountedSuccess(runID string) bool {
-	if run := s.Run(runID); run == nil || run.LateResult == nil || run.LateResult.Counted {
-		return false
-	}
-	for shard := range s.Shards(runID) {
-		if late := shard.LastAttempt().Late; shard.State == model.ShardFailed && late != nil && late.Outcome == model.AttemptSucceeded {
-			return true
-		}
-	}
-	return false
 }
 
 // involvesNode reports whether a time has failed on a node, was running there when it was stopped, was waiting for it,

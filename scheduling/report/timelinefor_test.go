@@ -21,7 +21,7 @@ func TestTimelineHasTheTimeThatABackfillIsFor(t *testing.T) {
 	same(t, "without a backfill", timesFor(), nil)
 	w.now += oneSecond
 	past := midnight - 5*hour
-	plan, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: past, To: past + 1}, 1, false, nil)
+	plan, err := w.toBackfill(fsmtest.Key("a"), model.Range{From: past, To: past + 1}, 1, false)
 	if err != nil {
 		t.Fatal(err)
 	}

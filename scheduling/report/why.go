@@ -62,7 +62,10 @@ type explanation struct {
 	// placementDetails holds the indexes of the details that explain the choice of a node.
 	placementDetails []int
 	suggestion       string
-	depth            int
+	// question follows the suggestion. askedAbout is the run that it is about, or nil if it is about times.
+	question   *model.Question
+	askedAbout *model.Run
+	depth      int
 	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
 	// shares it.
 	locale    translation.Locale
@@ -220,6 +223,9 @@ func (e *explanation) finish() api.Why {
 	e.answer.Lines = lines[:kept]
 	if e.suggestion != "" {
 		e.answer.Lines = append(e.answer.Lines, e.suggestion)
+	}
+	if e.question != nil {
+		e.answer.Lines = append(e.answer.Lines, e.question.Lines()...)
 	}
 	e.answer.Untranslated = slices.DeleteFunc(e.answer.Untranslated, func(c api.LineCause) bool { return c.Line >= kept })
 	return e.answer

@@ -268,7 +268,7 @@ func (e *explanation) upstream(since model.Time) {
 		e.verdict(stateWaiting, "is waiting for a successful run of %s", names)
 		if chain != nil {
 			e.include(chain, "")
-			e.suggestion = cmp.Or(e.suggestion, chain.suggestion)
+			e.suggestion, e.question = cmp.Or(e.suggestion, chain.suggestion), cmp.Or(e.question, chain.question)
 		} else if e.depth < maxChain {
 			e.line("There is no job %s", unmet[0])
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/redo"
 )
 
 // suggestRetry names the commands that show the output of a failed run and retry it. It prefers the job's current
@@ -31,7 +32,6 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}
-	e.changedDefault(r, e.state.Version(job.Key(), job.Version).Spec())
 	var calls calledJobs
 	if e.depth == 0 || r.Caller == nil { // the explanation of a caller covers its called runs
 		calls = e.examineCalls(r)
@@ -39,21 +39,26 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if text := cmp.Or(calls.obstacle, calls.change); text != "" {
 		e.line("%s", text)
 	}
-	if e.suggestion != "" { // only the first suggestion is shown
+	if e.suggestion != "" || e.question != nil || e.suggestAwaitedFirst(r) { // only the first suggestion is shown
 		return
 	}
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
-	switch m := fsm.PlanResume(e.state.View, r, e.state.Now); {
-	case m.Task != "" && refusal == "" && r.Caller == nil:
-		e.line("Resuming run %s is not safe: %s", r.ID, m.Unsafe.In(e.text))
-		e.suggestChoices(output, fromTaskCommand(m), retryLatestCommand(r))
+	updates := changed || calls.change != ""
+	refusalNow := refusal
+	if updates {
+		refusalNow = e.retryRefusal(r, job.Version)
+	}
+	switch plan, _ := e.state.PlanRedo(r, redo.Retry{Update: updates}); { // an error is among the refusals
+	case plan.Question != nil && calls.obstacle == "" && refusalNow == "":
+		e.question, e.askedAbout = plan.Question, r
+		e.suggest("%s", strings.TrimSpace(output))
 	case calls.obstacle != "" && refusal == "":
 		if !calls.ownVersionMayFail {
 			output += e.text("To retry it with version %d: rota retry %s. ", r.Version, r.ID)
 		}
 		e.suggest("%sAfter you have corrected the call or the called job: rota retry %s --update", output, r.ID)
-	case changed || calls.change != "":
-		e.suggestUpdate(r, output, e.retryRefusal(r, job.Version), refusal == "")
+	case updates:
+		e.suggestUpdate(r, output, refusalNow, refusal == "")
 	case refusal != "":
 		e.suggest(`%sThe command "rota retry %s" would be refused now: %s`, output, r.ID, refusal)
 	default:
@@ -61,23 +66,27 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	}
 }
 
-// changedDefault mentions the first parameter for which a run has a default that its job no longer has.
-func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
-	given, values := r.GivenParams(), r.ExactParams()
-	for i := range now.Params {
-		p := &now.Params[i]
-		value, kept := values[p.Name]
-		kept = kept && !now.SchedulesSet(p.Name, value)
-		if _, isGiven := given[p.Name]; kept && !isGiven && p.Default != nil && *p.Default != value {
-			e.line("Run %s keeps the old default of param %q, even with --update; only a new run gets the current default", r.ID, p.Name)
-			if r.Caller == nil {
-				e.detail("To request a new run: rota retry %s --latest", r.ID)
-			} else if caller := e.state.Run(r.UpstreamRunID); caller != nil && e.needsRetry(caller) {
-				e.detail("To request a new call: rota retry %s --from-task %s", r.UpstreamRunID, r.Caller.Task)
-			}
-			return
+// suggestAwaitedFirst gives the advice for the run that a failed run has waited for, if that one has not succeeded either. It
+// reports whether that is so, in which case a retry of r would fail at once.
+func (e *explanation) suggestAwaitedFirst(r *model.Run) bool {
+	s := e.state.Culprit(r)
+	if s == nil || !s.Wait.Is(model.WaitRun) || model.IsForeign(s.Wait.Job) || e.depth >= maxChain {
+		return false
+	}
+	var awaited *model.Run
+	for other := range e.state.Runs(model.JobKey{Namespace: r.Namespace, Name: s.Wait.Job}) {
+		if other.RunTime() == s.Wait.Time && fsm.Supersedes(other, awaited) {
+			awaited = other
 		}
 	}
+	if awaited == nil || !e.needsRetry(awaited) || s.Wait.Task != "" && !cmp.Or(e.state.Task(awaited.ID, s.Wait.Task), &model.RunTask{}).State.Failed() {
+		return false
+	}
+	chain := e.about(e.state.Catalog().Job(awaited.JobKey()))
+	chain.suggestRetry(awaited)
+	e.line("First repair run %s of job %s, for which it has waited. Then retry run %s", awaited.ID, awaited.Job, r.ID)
+	e.suggestion, e.question = chain.suggestion, chain.question
+	return true
 }
 
 // suggestUpdate suggests a retry with the job's current version, or gives the reason for its refusal. In that case, it

@@ -34,7 +34,7 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 		{"a drained workspace", func(w *world) {
 			w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
 		}, `"rota retry RUN" would be refused now: run RUN cannot continue with its files.*"rota node ready \S+" first.*retry with --from-task`},
-		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, `old default of param "p".*rota retry RUN --latest.*current version: rota retry RUN --update`},
+		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, `old default of param "p".*rota retry RUN --update --keep.*rota retry RUN --latest`},
 		{"a new pattern", func(w *world) { w.Put(w.now, job("y", "y")) }, `version 1: rota retry RUN\. .* --update" would be refused now: param "p".*start a new run`},
 		{"another active run", func(w *world) {
 			w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: "other", Job: fsmtest.Key("a")})

@@ -136,13 +136,11 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 // suggestHeal names the command that runs one of count skipped times.
 func (e *explanation) suggestHeal(f *model.Fire, at model.Time, command string, count int) {
 	plan, err := e.state.ToHeal(MakeUpRequest{Jobs: selectorOf(e.job.Key), Range: model.Range{From: at, To: at + 1}}, []string{f.Reason})
-	undecided := err == nil && plan.Undecided > 0
 	switch {
-	case undecided && f.MayHaveRun():
-		e.suggest("First check whether it ran before the restore. If it did not: %s", withAgain(command))
-	case undecided:
-		e.line("A heal leaves out %s, because %s", at.Seconds(), plan.Listed[0].LeftOut)
-		e.suggestChoices("", "", withAgain(command))
+	case err == nil && len(plan.Questions) > 0:
+		e.ask(plan.Questions[0])
+	case err == nil && len(plan.Jobs) > 0 && plan.Jobs[0].Covered > 0:
+		e.line("A later run has done its work")
 	case count <= 1:
 		e.suggest("To run it now: %s", command)
 	default:

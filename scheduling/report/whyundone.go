@@ -73,7 +73,7 @@ func (e *explanation) undoneTimes() {
 	}
 	u := undone.OfJob(past.state.View, e.job.Key, from, e.state.Now, lacksUntil)
 	isExplained := u.Count() == 1 && u.From == e.answer.ScheduledAt
-	if u != nil && (!isExplained || !repeatsWork().MatchString(e.suggestion)) {
+	if u != nil && (!isExplained || e.question == nil && !repeatsWork().MatchString(e.suggestion)) {
 		e.notDone(u)
 	}
 }
@@ -88,8 +88,8 @@ func (e *explanation) suggestForTime(at model.Time) bool {
 	if err != nil || len(plan.Listed) == 0 || plan.Listed[0].State == model.UndoneMissed {
 		return false
 	}
-	if t := &plan.Listed[0]; t.LeftOut != "" {
-		e.needsDecision(t)
+	if len(plan.Questions) > 0 {
+		e.ask(plan.Questions[0])
 	} else {
 		e.suggestMakeUp(healCommand(e.argument(), at))
 	}
@@ -104,30 +104,17 @@ func (e *explanation) cancelledTime(at model.Time) {
 	}
 }
 
-// needsDecision explains why a heal leaves out a time, and names the choices.
-func (e *explanation) needsDecision(t *api.UndoneTime) {
-	e.line("A heal leaves out %s, because %s", t.Time.Seconds(), t.LeftOut)
-	if t.NeedsParams {
-		e.suggestMakeUp(t.Fix)
+// ask adds the question about some times of the job. It takes the place of a question about a run for one of them, so that a
+// person is asked only once.
+func (e *explanation) ask(q *model.Question) {
+	if run := e.askedAbout; e.question == nil || run != nil && !run.Side && q.Range.Has(run.FireTime()) || e.question.Range != nil && e.question.JobKey == q.JobKey {
+		e.question, e.askedAbout = q, nil
 	} else {
-		e.suggestChoices("", t.Fix, withAgain(healCommand(e.argument(), t.Time)))
+		e.suggestMakeUp((&model.Undone{From: q.Range.From}).Command(e.argument()))
 	}
 }
 
-// suggestChoices names two commands that may repeat work, after the text intro. The first command may be empty.
-func (e *explanation) suggestChoices(intro, continues, startsOver string) {
-	text := e.text("Decide what may run again. To run everything again: %s", startsOver)
-	if continues != "" {
-		text = e.text("Decide what may run again. To continue the run: %s. To run everything again: %s", continues, startsOver)
-	}
-	if e.suggestion == "" {
-		e.suggest("%s", intro+text)
-	} else {
-		e.answer.Lines = append(e.answer.Lines, intro+text)
-	}
-}
-
-// notDone adds the times of u, with the command that makes them up, and the first time that this command leaves out.
+// notDone adds the times of u, with the command that makes them up, or the question that must be answered first.
 func (e *explanation) notDone(u *model.Undone) {
 	how := strings.Join(u.Describe(e.text), e.text(", "))
 	switch {
@@ -148,11 +135,10 @@ func (e *explanation) notDone(u *model.Undone) {
 	if plan != nil {
 		e.failedWaits(plan.Listed)
 	}
-	if plan == nil || plan.Undecided < u.Count()-u.Queued {
+	if plan != nil && len(plan.Questions) > 0 {
+		e.ask(plan.Questions[0])
+	} else {
 		e.suggestMakeUp(u.Command(e.argument()))
-	}
-	if plan != nil && plan.Undecided > 0 {
-		e.needsDecision(&plan.Listed[0])
 	}
 }
 

@@ -24,7 +24,7 @@ func TestAMovedTimeIsMadeUpForOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, "healed hours", w.queue(model.TriggerHeal, healed[0]), []int{9})
-	filled, err := w.state().ToBackfill(job, r, 1, false, nil)
+	filled, err := w.toBackfill(job, r, 1, false)
 	if err != nil {
 		t.Fatal(err)
 	}

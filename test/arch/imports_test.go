@@ -30,9 +30,10 @@ var allowed = map[string][]string{
 	"scheduling/language":      {"fsm", "scheduling/timetable", "scheduling/notifier/send"},
 	"scheduling/importer":      {"fsm", "scheduling/timetable", "scheduling/language"},
 	"scheduling/archive":       {"fsm", "transport"},
+	"scheduling/redo":          {"fsm"},
 	"scheduling/executor":      {"fsm", "transport", "membership", "scheduling/language"},
-	"scheduling/leader":        {"fsm", "transport", "membership", "scheduling/clustertime", "scheduling/timetable", "scheduling/language"},
-	"scheduling/report":        {"fsm", "transport", "scheduling/timetable", "scheduling/language", "scheduling/archive", "scheduling/executor", "scheduling/leader"},
+	"scheduling/leader":        {"fsm", "transport", "membership", "scheduling/clustertime", "scheduling/timetable", "scheduling/language", "scheduling/redo"},
+	"scheduling/report":        {"fsm", "transport", "scheduling/timetable", "scheduling/language", "scheduling/archive", "scheduling/executor", "scheduling/leader", "scheduling/redo"},
 	"scheduling/notifier":      {"fsm", "transport", "scheduling/timetable", "scheduling/notifier/send", "scheduling/report", "scheduling/leader"},
 
 	"transport/httpapi": {"fsm", "transport", "scheduling/..."},

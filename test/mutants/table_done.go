@@ -41,8 +41,20 @@ var doneMutants = []mutant{
 	{
 		name: "resume-after-cleanup", promise: "a success means that the work was done.",
 		breaks: "a heal keeps a task that a cleanup has undone",
-		edits:  []edit{{"fsm/done_resume.go", "&& step.hangs > 0 && rt.StartedAt != 0", "&& step.hangs < 0 && rt.StartedAt != 0"}},
-		test:   "TestAHealLeavesOutWhatIsUnsafeToResume", in: "./fsm",
+		edits:  []edit{{"scheduling/redo/resume.go", "&& isReopened &&", "&& isReopened && false &&"}},
+		test:   "TestDoubtsAndStoredAnswers", in: "./scheduling/redo",
+	},
+	{
+		name: "resume-after-later-run", promise: "a success means that the work was done.",
+		breaks: "a heal keeps a result that a later run has replaced",
+		edits:  []edit{{"scheduling/redo/resume.go", "if isLater && other.ID", "if isLater && false && other.ID"}},
+		test:   "TestAnAnswerDecidesWhatRuns", in: "./scheduling/redo",
+	},
+	{
+		name: "empty-redo-succeeds", promise: "a success means that the work was done.",
+		breaks: "a run that skips the task that it was to make up succeeds",
+		edits:  []edit{{"fsm/run.go", ", c.SkippedOwed(&r) != nil:", ":"}},
+		test:   "TestARedoThatSkipsTheFailedTaskFails", in: "./fsm",
 	},
 	{
 		name: "partial-run-forgotten", promise: "a known success is not repeated.",

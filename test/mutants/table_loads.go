@@ -23,7 +23,7 @@ var loadMutants = []mutant{
 	{
 		name: "load-covers-awaited-time", breaks: "a later load covers a time that another job still needs.",
 		promise: "followers and waiters get each time.",
-		edits:   []edit{{"fsm/done_incremental.go", ` && !v.isAwaited(spec)`, ``}},
+		edits:   []edit{{"fsm/done_covered.go", ` && !v.IsAwaited(version.Spec())`, ``}},
 		test:    "^TestALaterLoadCoversAFailedTime$", in: "./fsm",
 	},
 	{

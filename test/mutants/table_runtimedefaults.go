@@ -47,7 +47,7 @@ var runtimeDefaultMutants = []mutant{
 	{
 		name: "heal-loads-again", breaks: "a heal loads an old period again for the sake of a follower.",
 		promise: "a heal leaves out a time for which it would repeat work.",
-		edits:   []edit{{"scheduling/report/healundone.go", `len(reloads) > 0`, `len(reloads) > 9`}},
+		edits:   []edit{{"scheduling/redo/loads.go", `len(steps) > 0`, `len(steps) > 9`}},
 		test:    "^TestMakingUpDoesNotLoadAPeriodAgain$", in: "./scheduling/report",
 	},
 }

@@ -38,6 +38,10 @@ type Backfilled struct {
 	Jobs []BackfilledJob `json:"jobs"`
 	// Undecided is the number of times in left_out that are not done, and need a person's decision.
 	Undecided int `json:"undecided,omitempty"`
+	// Covered is the number of further times that need no run, because a later run has done their work.
+	Covered int `json:"covered,omitempty"`
+	// Questions has one question for each of the first 1,000 jobs with times that need a decision.
+	Questions []*model.Question `json:"questions,omitempty"`
 	// Times lists the first 1,000 times that a heal with the parameter undone, or a backfill with the parameter failed, has
 	// found. The times that need a decision come first. Other heals list only those.
 	Times []UndoneTime `json:"times,omitempty"`
@@ -57,7 +61,7 @@ type UndoneTime struct {
 	model.JobKey
 	// Time is the scheduled time.
 	Time model.Time `json:"time"`
-	// State is failed, cancelled, missed or skipped.
+	// State is failed, cancelled, missed, skipped, or not_run for a time of a backfill.
 	State string `json:"state"`
 	// RunID is the ID of the latest run for the time. It is omitted if the time was missed.
 	RunID string `json:"run_id,omitempty"`
@@ -71,12 +75,12 @@ type UndoneTime struct {
 	// Resumes is true if that run is resumed, so that what has succeeded does not run again. Otherwise the time gets a new
 	// run.
 	Resumes bool `json:"resumes,omitempty"`
-	// LeftOut explains why the time is not made up. A request with the parameter again gives it a new run.
+	// LeftOut explains why the time is not made up. The question for its job lists the possible answers.
 	LeftOut string `json:"left_out,omitempty"`
 	// NeedsParams is true if the time is left out even with the parameter again, because its run had params that a new run
 	// would not get.
 	NeedsParams bool `json:"needs_params,omitempty"`
-	// Fix is another command with which a person can continue a time that is left out.
+	// Fix is a retry of that run with which a person can also settle a time that is left out.
 	Fix string `json:"fix,omitempty"`
 }
 
@@ -87,6 +91,8 @@ type BackfilledJob struct {
 	Queued int `json:"queued"`
 	// LeftOut is the number of the job's scheduled times that get no run because they have already had one, or may have.
 	LeftOut int `json:"left_out"`
+	// Covered is the number of further times that need no run, because a later run has done their work.
+	Covered int `json:"covered,omitempty"`
 	// First is the job's earliest scheduled time in the range, whether or not it was queued.
 	First model.Time `json:"first"`
 	// Last is the job's latest scheduled time in the range, whether or not it was queued.
@@ -136,11 +142,17 @@ type HealRequest struct {
 	Node    string
 	// Again gives each time a new run, even if that repeats work or may do so.
 	Again bool
+	// Answer continues the runs about which there are doubts. Its tasks require that one job is selected.
+	Answer model.Answer
 }
 
 // HealWith is like [Client.Heal] and [Client.HealUndone], and can repeat work.
 func (c *Client) HealWith(ctx context.Context, s Selection, h HealRequest) (Backfilled, error) {
-	return write[Backfilled](ctx, c, h.post("/v1/heal", s, "reason", strings.Join(h.Reasons, ","), "undone", ifTrue(h.Undone), "node", h.Node, "again", ifTrue(h.Again)))
+	r := h.post("/v1/heal", s, "reason", strings.Join(h.Reasons, ","), "undone", ifTrue(h.Undone), "node", h.Node, "again", ifTrue(h.Again))
+	if h.Answer.IsZero() {
+		return write[Backfilled](ctx, c, r)
+	}
+	return writeJSON[Backfilled](ctx, c, r, h.Answer)
 }
 
 // Backfill runs a job once for each past scheduled time that has had no run. If again is true, it also runs the times
@@ -158,6 +170,7 @@ func (c *Client) BackfillFailed(ctx context.Context, key model.JobKey, o Backfil
 type BackfillParams struct {
 	// Params holds the parameter values for each run, by name. A value is a JSON string, number or boolean.
 	Params map[string]json.RawMessage `json:"params,omitempty"`
+	model.Answer
 }
 
 // BackfillRequest describes a backfill with all its options.
@@ -168,15 +181,20 @@ type BackfillRequest struct {
 	Again, Failed bool
 	// Params are given to each run.
 	Params map[string]string
+	// Answer is as in [HealRequest].
+	Answer model.Answer
 }
 
 // BackfillWith is like [Client.Backfill] and [Client.BackfillFailed], and can give parameters to the runs.
 func (c *Client) BackfillWith(ctx context.Context, key model.JobKey, b BackfillRequest) (Backfilled, error) {
 	r := b.post(backfillPath(key), Selection{Namespace: key.Namespace}, "again", strconv.FormatBool(b.Again), "failed", ifTrue(b.Failed))
-	if len(b.Params) == 0 {
+	if len(b.Params) == 0 && b.Answer.IsZero() {
 		return write[Backfilled](ctx, c, r)
 	}
-	return writeJSON[Backfilled](ctx, c, r, map[string]any{"params": b.Params})
+	return writeJSON[Backfilled](ctx, c, r, struct {
+		Params map[string]string `json:"params,omitempty"`
+		model.Answer
+	}{b.Params, b.Answer})
 }
 
 // Backfills lists the past scheduled times that were requested for a job, oldest first.
@@ -190,6 +208,8 @@ type BackfillState struct {
 	// Blocked explains why a queued time cannot start, and how to continue. It is omitted if the time is only waiting
 	// for its turn.
 	Blocked string `json:"blocked,omitempty"`
+	// Covered is true if the time's own run has not succeeded, but a later run has done its work.
+	Covered bool `json:"covered,omitempty"`
 }
 
 // BackfillStates is [Client.Backfills] with the reason why queued times are blocked.

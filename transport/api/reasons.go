@@ -19,6 +19,8 @@ const (
 	// ReasonArchiveGap means that another server may have the run, because this server's archive is incomplete before the
 	// time that the subject gives.
 	ReasonArchiveGap = "archive_gap"
+	// ReasonNeedsAnswer means that a retry was refused because of doubts. The plan of the retry has the question.
+	ReasonNeedsAnswer = "needs_answer"
 )
 
 // ErrorReason returns the reason and the subject of the StatusError in err's chain. Both may be empty.

@@ -92,6 +92,9 @@ type RetryRun struct {
 	Latest bool `json:"latest,omitempty"`
 	// Update continues the run with the job's current version. It cannot be combined with latest.
 	Update bool `json:"update,omitempty"`
+	// Keep continues the run although there are doubts about the results that it keeps. Without it or from_tasks, such a
+	// request is refused with the reason needs_answer, and the plan of the retry has the question.
+	Keep bool `json:"keep,omitempty"`
 	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. It
 	// cannot be combined with latest.
 	FromTasks []string `json:"from_tasks,omitempty"`
@@ -104,7 +107,7 @@ type RetryRun struct {
 }
 
 // MaxFromTasks is the maximum length of RetryRun.FromTasks and of RetryRun.MarkDone.
-const MaxFromTasks = 100
+const MaxFromTasks = model.MaxFromTasks
 
 // RetryRunWith is like [Client.RetryRun] with options.
 func (c *Client) RetryRunWith(ctx context.Context, id string, o RetryRun) (Run, error) {
@@ -157,12 +160,19 @@ func (c *Client) UpdateRun(ctx context.Context, id string) (Run, error) {
 type RetryShards struct {
 	// Shards lists the numbers of the failed shards to retry, counted from 0. By default, all failed shards are retried.
 	Shards []int `json:"shards,omitempty"`
+	// Keep is as in a retry of the whole run. It matters only if the run has ended.
+	Keep bool `json:"keep,omitempty"`
 }
 
 // RetryShards repeats the given failed shards of a task, or all its failed shards if none are given, and then the tasks
 // that depend on it. The run must be active or failed.
 func (c *Client) RetryShards(ctx context.Context, id, task string, shards []int) (Run, error) {
-	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/retry"}, RetryShards{shards})
+	return c.RetryShardsWith(ctx, id, task, RetryShards{Shards: shards})
+}
+
+// RetryShardsWith is like [Client.RetryShards] with options.
+func (c *Client) RetryShardsWith(ctx context.Context, id, task string, o RetryShards) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/retry"}, o)
 }
 
 // SetParallel is a request to change how many shards of a task run at once.

@@ -86,7 +86,7 @@ func TestQuestionsAreRefused(t *testing.T) {
 			t.Errorf("%s: %d %s, want %s", call, rec.Code, rec.Body, want)
 		}
 	}
-	wantError(t, w.call("POST", "/v1/heal?from=1h", json.RawMessage(`{"dry_run":true}`)), 400, api.CodeBadRequest, "takes no body")
+	wantError(t, w.call("POST", "/v1/heal?from=1h", json.RawMessage(`{"dry_run":true}`)), 400, api.CodeBadRequest, "unknown field")
 	if w.store.Index() != before {
 		t.Error("something was proposed")
 	}

@@ -182,7 +182,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/erase", auth.Admins, p.Write(a.history.Erase),
 			about{"Erase the ended runs of a job or a namespace, or one run, from memory and from the archive", "", jsonBody[api.Erase](), jsonBody[api.Erased]()}},
 		{"POST", "/v1/heal", auth.Operators, p.Write(a.history.Heal),
-			about{"Make up the skipped or undone times in a range", selectParameters + "from:heal to reason:heal undone node:heal again:heal parallel " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
+			about{"Make up the skipped or undone times in a range", selectParameters + "from:heal to reason:heal undone node:heal again:heal parallel " + decode.DryRun, optional[model.Answer](), jsonBody[api.Backfilled]()}},
 		{"POST", "/v1/jobs/{name}/backfill", auth.Operators, p.Write(auth.OfJob(a.history.Backfill)),
 			about{"Run a job for past scheduled times. The parameter from is required unless failed is set",
 				"namespace from to parallel again failed " + decode.DryRun, optional[api.BackfillParams](), jsonBody[api.Backfilled]()}},

@@ -37,7 +37,7 @@ func cluster() map[string]http.HandlerFunc {
 		"POST /v1/runs/" + failedID + "/cancel":  refuse(409, api.CodeEnded, "run "+failedID+": run has already ended; there is nothing left to cancel"),
 		"POST /v1/runs/" + waitingID + "/cancel": answer(200, started),
 		"POST /v1/runs/" + failedID + "/retry": func(w http.ResponseWriter, r *http.Request) {
-			if r.ContentLength > 0 { // --latest
+			if r.ContentLength > int64(len("{}")) { // --latest
 				answer(200, started)(w, r)
 				return
 			}

@@ -86,7 +86,7 @@ func servePipelines(t *testing.T) <-chan string {
 func TestAPlainRetryPointsToThePlanOfAnUpdate(t *testing.T) {
 	requests := servePipelines(t)
 	got := execute(t.Context(), "", "retry", waitingID)
-	if !strings.Contains(got.stderr, `--update --dry-run" shows whether`) || len(requests) != 1 {
+	if !strings.Contains(got.stderr, `--update --dry-run" shows whether`) || len(requests) != 2 { // the plan, and the retry
 		t.Errorf("got %v after %d requests", got, len(requests))
 	}
 }

@@ -49,6 +49,7 @@ func jobAttributes() []*Entry {
 		attr("workspace", Bool, `true`, "The tasks of a run share a directory, and run on one node.").byDefault("false").elsewhere("ephemeral_disk"),
 		attr("copy_output", Bool, `false`, "Whether the output of the tasks is copied to another server.").byDefault("true"),
 		attr("output_from", String, `"main"`, "The task whose output is returned to a calling job.").names("task").elsewhere("outputs"),
+		attr("make_up", String, `"keep"`, "How a failed run is made up if rota has doubts about resuming it. By default, rota asks."),
 		placementAttribute(),
 		attr("priority", Number, `80`, "The job's place in the queue, from 0 to 100.").byDefault(number(model.DefaultPriority)).elsewhere("priority_weight"),
 		attr("region", String, `"eu-west"`, "The region in which the job runs if it can.").elsewhere("datacenters datacenter"),

@@ -76,6 +76,7 @@ func (p *printer) jobAttributes(s *model.JobSpec) {
 	p.Text("placement", s.Strategy)
 	p.Flag("workspace", s.Workspace)
 	p.Text("output_from", s.OutputFrom)
+	p.Text("make_up", s.MakeUp)
 }
 
 // tasksAndNotify writes the tasks, and the job's own notify blocks between them. The spec has one list for the notify

@@ -57,6 +57,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Timezone:   j.text("timezone"),
 		Workspace:  j.flag("workspace"),
 		OutputFrom: j.text("output_from"),
+		MakeUp:     j.word("make_up"),
 	}
 	if _, err := cron.LoadZone(j.spec.Timezone); err != nil {
 		j.reportAttribute("timezone", err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/redo"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
@@ -72,13 +73,19 @@ func (r *refresher) addUndone(e *model.Event) {
 	}
 	failed := r.failedRunOf(e)
 	switch {
-	case failed != nil && fsm.PlanResume(r.view, failed, r.now).Task != "":
+	case failed != nil && r.hasDoubts(failed):
 		e.Fix = "rota why " + failed.ID
 	case failed != nil:
 		e.Fix = "rota retry " + failed.ID
 	case e.Undone.NeedsRequest():
 		e.Fix = e.Undone.Command(translation.ArgumentOf(e.JobKey()))
 	}
+}
+
+// hasDoubts reports whether a plain retry of a run would be questioned or refused.
+func (r *refresher) hasDoubts(run *model.Run) bool {
+	plan, err := (&redo.Planner{View: r.view, Now: r.now}).Run(run, redo.Retry{})
+	return err != nil || len(plan.Doubts)+len(plan.Notes) > 0
 }
 
 // failedRunOf returns the run of a failure if only a retry can repeat it, and no other run has done so.

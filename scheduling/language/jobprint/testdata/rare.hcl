@@ -82,6 +82,7 @@ job "rare" {
   paused         = true
   late_after     = "2m"
   workspace      = true
+  make_up        = "keep"
   after          = ["a", "b"]
   after_when     = "same_day"
   after_timezone = "Europe/Paris"

@@ -124,10 +124,6 @@ var chineseWhy = Locale{
 	"A retry repeats the work whose late result did not count.": "迟到的结果未被采纳，重试会再次执行这部分工作。",
 	"To see its output: rota logs %s. ":                         "查看输出：rota logs %s。",
 	"To see the output of the called run: rota logs %s. ":       "查看被调用运行的输出：rota logs %s。",
-	"Run %s keeps the old default of param %q, even with --update; only a new run gets the current default": "运行 %s 会保留参数 %q 的旧默认值，即使使用 --update 也是如此；只有新的运行才会使用当前默认值",
-
-	"To request a new run: rota retry %s --latest":        "请求新的运行：rota retry %s --latest",
-	"To request a new call: rota retry %s --from-task %s": "请求重新调用：rota retry %s --from-task %s",
 
 	"; wait for that run to end, or cancel it": "；请等待该运行结束，或将其取消",
 
@@ -188,7 +184,6 @@ var chineseWhy = Locale{
 	"%s for %s: run %s, which is no longer kept":                                            "在 %[2]s 的结果为“%[1]s”：运行 %[3]s 已不再保留",
 	"did not run for %s: skipped (%s)":                                                      "未在 %s 运行：已跳过（%s）",
 	"may have run for %s: a restore has skipped that time":                                  "在 %s 可能已运行：从备份恢复时跳过了该时间",
-	"First check whether it ran before the restore. If it did not: %s":                      "请先确认它在从备份恢复之前是否已运行。如果没有：%s",
 	"All %d scheduled times from %s to %s were skipped.":                                    "从 %[2]s 到 %[3]s 的 %[1]d 个计划时间均被跳过。",
 	"To see which of them can still be run: %s --dry-run":                                   "查看其中哪些仍可补跑：%s --dry-run",
 	"To run only this time now: %s":                                                         "仅补跑这一次：%s",

@@ -23,6 +23,7 @@ var chinese = func() Locale {
 	maps.Copy(all, chineseWhy)
 	maps.Copy(all, chineseUndone)
 	maps.Copy(all, chineseMakeUp)
+	maps.Copy(all, chineseRedo)
 	return all
 }()
 

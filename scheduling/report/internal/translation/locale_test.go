@@ -18,13 +18,13 @@ import (
 
 // formatArgument gives the position of the format string for each method that translates it.
 var formatArgument = map[string]int{
-	"Text": 0, "Format": 0, "text": 0, "format": 0, "line": 0, "detail": 0, "suggest": 0, "verdict": 1, "causef": 1, "describeCause": 1, "phrase": 0,
+	"Text": 0, "Format": 0, "text": 0, "format": 0, "line": 0, "detail": 0, "suggest": 0, "verdict": 1, "causef": 1, "describeCause": 1,
 }
 
 // notMessages are the literals that look like messages but are flags, attributes or units.
 var notMessages = []string{
 	" --namespace ", " --to ", "rota retry ", "rota why ", ", jitter ", ", not_before ", ", not_after ", "%d bytes",
-	" --update", " --update --from-task ", " --mark-done ", " --latest", " --again",
+	" --update", `; to run only what is missing, use "%s"`, " or ",
 }
 
 // messageLiterals returns the string literals of the health checks and the explanations. The value is true if every occurrence of the literal
@@ -33,6 +33,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 	t.Helper()
 	health, _ := filepath.Glob("../../health/*.go")
 	why, _ := filepath.Glob("../../why*.go")
+	redo, _ := filepath.Glob("../../../redo/*.go")
 	literals := map[string]bool{}
 	(&model.Undone{Failed: 1, Cancelled: 1, Missed: 1, Queued: 1}).Describe(func(format string, _ ...any) string {
 		literals[format] = true
@@ -41,10 +42,9 @@ func messageLiterals(t *testing.T) map[string]bool {
 	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
 	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
 	makeUps := []string{
-		"../../healundone.go", "../../backfill.go", "../../backfillloads.go", "../../followertimes.go", "../../scheduleparams.go", "../../pasttimes.go",
-		"../../../../fsm/done_resume.go",
+		"../../healundone.go", "../../backfill.go", "../../makeupplan.go", "../../redoplan.go", "../../followertimes.go", "../../scheduleparams.go", "../../pasttimes.go",
 	}
-	for _, name := range slices.Concat(health, why, makeUps, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
+	for _, name := range slices.Concat(health, why, redo, makeUps, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -60,7 +60,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 				name = name[strings.LastIndex(name, ".")+1:]
 				if i, translates := formatArgument[name]; translates {
 					formats[n.Args[i]] = true
-				} else if name == "Errorf" { // an error is translated by its reason
+				} else if name == "Errorf" || name == "New" { // an error is translated by its reason
 					ofErrors[n.Args[0]] = true
 				}
 			case *ast.BasicLit:

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -160,6 +161,18 @@ func NoBody(r *http.Request) error {
 		return respond.BadRequest("this request takes no body: put its parameters in the URL")
 	}
 	return nil
+}
+
+// TaskNames checks the length of a field that names tasks. It normalizes and sorts the names in place, and removes duplicates.
+func TaskNames(field string, names []string) ([]string, error) {
+	if len(names) > api.MaxFromTasks {
+		return nil, respond.BadRequest("%s has %d names, and at most %d are allowed", field, len(names), api.MaxFromTasks)
+	}
+	for i, name := range names {
+		names[i] = input.Name(name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
 }
 
 // DryRun would be missed more than any other parameter where it is not known.

@@ -55,7 +55,14 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 // Heal serves POST /v1/heal.
 func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	req, err := a.backfillRequestOf(r, model.TriggerHeal, true)
-	if err := cmp.Or(decode.NoBody(r), err); err != nil {
+	if err != nil {
+		return err
+	}
+	var answer model.Answer
+	if err := decode.Body(r, &answer); err != nil {
+		return fmt.Errorf("%w; the body takes only keep and from_tasks, and the other options belong in the URL", err)
+	}
+	if err := req.takeAnswer(answer); err != nil {
 		return err
 	}
 	q := r.URL.Query()
@@ -84,6 +91,20 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	return a.queueBackfills(w, r, req, plan)
 }
 
+// takeAnswer checks the answer in a request's body, and adds it to the command.
+func (req *backfillRequest) takeAnswer(answer model.Answer) (err error) {
+	if answer.FromTasks, err = decode.TaskNames("from_tasks", answer.FromTasks); err != nil {
+		return err
+	}
+	if req.times.Again && !answer.IsZero() {
+		return respond.BadRequest("again gives each time a new run, so it cannot be combined with keep or from_tasks")
+	}
+	if req.times.Answer = answer; !answer.IsZero() || req.state.Settings().Supports(model.FeaturePlannedRedo) {
+		req.command.Answer = &answer
+	}
+	return nil
+}
+
 // findUndone returns the times for a heal with the parameter undone. The request may name a node that has been removed.
 func (req *backfillRequest) findUndone() (*report.MakeUps, error) {
 	s, node := req.state, req.times.Node
@@ -109,12 +130,14 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	}
 	req.command.Again, req.command.Failed = req.times.Again || failed, failed
 	req.times.Jobs, req.times.Params = model.Selector{Namespace: key.Namespace, Name: key.Name}, params
-	plan := &report.MakeUps{Jobs: make([]*report.PastTimes, 1)}
-	if failed {
+	var plan *report.MakeUps
+	if len(req.times.Answer.FromTasks) > 0 && (!failed || len(params) > 0) {
+		err = respond.BadRequest("from_tasks continues failed runs, so it requires failed, and cannot be combined with params")
+	} else if failed {
 		plan, err = req.state.ToRepeat(req.times, req.command.Parallel)
 		req.answer.NotIncluded = req.state.CountUndone(req.times.Jobs, req.times.Range, model.UndoneCancelled)
 	} else {
-		plan.Jobs[0], err = req.state.ToBackfill(key, req.times.Range, req.command.Parallel, req.times.Again, params)
+		plan, err = req.state.ToBackfill(req.times, req.command.Parallel)
 	}
 	if err != nil {
 		return err
@@ -128,14 +151,14 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	return a.queueBackfills(w, r, req, plan)
 }
 
-// giveParams checks the parameters in the request's body against the job and the caller, and adds them to the command.
+// giveParams checks the request's body against the job and the caller, and adds it to the command.
 func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[string]string, error) {
 	var body api.BackfillParams
 	if err := decode.Body(r, &body); err != nil {
-		return nil, fmt.Errorf("%w; the body takes only params, and the other options belong in the URL", err)
+		return nil, fmt.Errorf("%w; the body takes only params, keep and from_tasks, and the other options belong in the URL", err)
 	}
 	params, err := decode.Params(body.Params)
-	if err != nil || len(params) == 0 {
+	if err = cmp.Or(err, req.takeAnswer(body.Answer)); err != nil || len(params) == 0 {
 		return nil, err
 	}
 	s, caller := req.state, auth.CallerOf(r)
@@ -157,7 +180,7 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.
 func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, plan *report.MakeUps) error {
 	jobs := plan.Jobs
-	req.answer.Times, req.answer.Undecided = plan.Listed, plan.Undecided
+	req.answer.Times, req.answer.Undecided, req.answer.Questions = plan.Listed, plan.Undecided, plan.Questions
 	queued := map[model.JobKey]int{}
 	for _, batch := range batchesOf(jobs) {
 		req.command.Jobs = batch
@@ -176,6 +199,7 @@ func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfi
 		j.Queued = queued[j.JobKey]
 		j.LeftOut += len(j.Times) - j.Queued
 		req.answer.Jobs, req.answer.LeftOut = append(req.answer.Jobs, j.BackfilledJob), req.answer.LeftOut+j.LeftOut
+		req.answer.Covered += j.Covered
 	}
 	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), req.answer)
 }
@@ -222,6 +246,8 @@ func ListBackfills(r *http.Request, s *report.State) (any, error) {
 		row := api.BackfillState{Backfill: *b}
 		if row.Queued {
 			row.Blocked = blocked
+		} else {
+			row.Covered = fsm.IsOnlyCovered(s.View, cmp.Or(s.Fire(job.Key, b.Time), s.Fire(job.Key, b.Row)), b)
 		}
 		if rows = append(rows, row); len(rows) > p.Size {
 			break

@@ -88,7 +88,7 @@ func (a *API) RetryShards(w http.ResponseWriter, r *http.Request) error {
 		if len(body.Shards) > model.MaxShards {
 			return 0, nil, respond.BadRequest("shards has %d numbers; a task has at most %d", len(body.Shards), model.MaxShards)
 		}
-		return model.OpRetryShards, &fsm.RetryShards{At: a.Clock(), ID: run.ID, Task: taskOf(r), Shards: body.Shards, Seen: v.Index()}, nil
+		return model.OpRetryShards, &fsm.RetryShards{At: a.Clock(), ID: run.ID, Task: taskOf(r), Shards: body.Shards, Seen: v.Index()}, a.checkShardRetry(v, run, body.Keep)
 	})
 }
 

@@ -23,6 +23,7 @@ func writeSpec(w *app.Output, spec *model.JobSpec, line func(name, text string))
 		line("Workspace", "the tasks of a run share a directory on one node")
 	}
 	line("Output from", spec.OutputFrom)
+	line("Make up", spec.MakeUp)
 	line("Files", fileNames(spec.Files))
 	fmt.Fprintln(w)
 	if len(spec.Params) > 0 {

@@ -41,6 +41,7 @@ func backfillCommand(a *app.App) *cobra.Command {
 	var options api.BackfillOptions
 	var again, failed, cancel bool
 	var params []string
+	var answer model.Answer
 	cmd := &cobra.Command{
 		Use:   "backfill JOB [--from TIME]",
 		Short: "Run a job for past scheduled times",
@@ -76,11 +77,15 @@ states.` + queueHelp,
 			case cancel || options.From == "" && !failed:
 				return app.Usagef(cmd, "specify --from or --failed, or use --cancel without other flags")
 			}
-			return backfill(a, cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed}, params)
+			if err := checkAnswer(cmd, answer, again); err != nil {
+				return err
+			}
+			return backfill(a, cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed, Answer: answer}, params)
 		}),
 	}
 	backfillFlags(a, cmd, &options)
 	cmd.Flags().BoolVar(&again, "again", false, "also run times that already have a run; with --failed, start new runs instead of resuming")
+	answerFlags(cmd, &answer)
 	cmd.Flags().BoolVar(&failed, "failed", false, "run only the times whose latest run failed")
 	cmd.Flags().StringArrayVar(&params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "remove the job's queued times, including the times that heal queued")
@@ -98,12 +103,16 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 	if err != nil {
 		return withParamAdvice(cmd, client, key, err)
 	}
+	preview := func(period api.Period) (api.Backfilled, error) {
+		request.Period, request.DryRun = period, true
+		return client.BackfillWith(cmd.Context(), key, request)
+	}
 	if request.Failed {
-		err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below")
+		err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below", preview)
 		adviseUndone(a, cmd, api.Selection{Namespace: key.Namespace, Job: key.Name}, done.NotIncluded)
 		return err
 	}
-	return finishBackfill(a, cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished and cancelled times")
+	return finishBackfill(a, cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished and cancelled times", preview)
 }
 
 func cancelBackfills(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey) error {
@@ -114,22 +123,49 @@ func cancelBackfills(a *app.App, cmd *cobra.Command, client *api.Client, key mod
 	return a.Say(cmd, done, `Removed %s from the queue of %s. Runs that were already created continue; use "rota cancel" to stop them.`, render.Count(done.Times, "time"), key)
 }
 
+// previewFunc repeats a heal or a backfill for a period as a dry run.
+type previewFunc func(api.Period) (api.Backfilled, error)
+
 // finishBackfill prints the result of a backfill or a heal, and waits for its runs if --wait is given.
-func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *api.Backfilled, leftOut string) error {
+func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *api.Backfilled, leftOut string, preview previewFunc) error {
 	err := showBackfilled(a, cmd, done, leftOut)
 	if wait, _ := cmd.Flags().GetBool("wait"); err != nil || !wait || done.DryRun {
 		return err
 	}
-	if err := waitForQueue(cmd, client, done); err != nil {
+	failed, dropped, err := waitForQueue(cmd, client, done)
+	if err == nil && dropped > 0 {
+		err = explainDropped(cmd, done, dropped, preview)
+	}
+	switch {
+	case err != nil:
 		return err
-	}
-	if done.Undecided > 0 {
+	case failed > 0:
+		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results, and "rota why JOB" the next step`, render.Count(failed, "run"))
+	case done.Undecided > 0:
 		return fmt.Errorf("%s left out and still not done", render.Count(done.Undecided, "time"))
-	}
-	if done.Queued > 0 {
+	case dropped > 0:
+		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded, and later runs have covered %s.\n", render.Count(max(done.Queued-dropped, 0), "run"), render.Count(dropped, "time"))
+	case done.Queued > 0:
 		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", render.Count(done.Queued, "run"))
 	}
 	return nil
+}
+
+// explainDropped returns the error for the times that have left the queue without a run, or nil if later runs have covered
+// them. It prints the questions that have arisen since the request.
+func explainDropped(cmd *cobra.Command, done *api.Backfilled, dropped int, preview previewFunc) error {
+	period := api.Period{To: done.To.String()}
+	if done.From != 0 {
+		period.From = done.From.String()
+	}
+	switch now, err := preview(period); {
+	case err == nil && now.Undecided > done.Undecided:
+		writeQuestions(cmd.ErrOrStderr(), now.Questions...)
+		return fmt.Errorf("%s did not run, because a doubt has arisen since the request", render.Count(now.Undecided-done.Undecided, "time"))
+	case err == nil && now.Covered-done.Covered >= dropped:
+		return nil
+	}
+	return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was changed or deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
 }
 
 func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOut string) error {
@@ -143,8 +179,11 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 			period = "from " + a.FormatTime(done.From) + " to " + a.FormatTime(done.To)
 		}
 		fmt.Fprintf(w, "%s %s %s.\n", verb, render.Count(done.Queued, "time"), period)
-		if done.LeftOut > 0 {
-			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
+		if other := done.LeftOut - done.Undecided; other > 0 {
+			fmt.Fprintf(w, "Left out %d: %s.\n", other, leftOut)
+		}
+		if done.Covered > 0 {
+			fmt.Fprintf(w, "Not needed: later runs have done the work of %s.\n", render.Count(done.Covered, "time"))
 		}
 		for _, j := range done.Jobs {
 			writeExcluded(w, j.Excluded)
@@ -188,6 +227,8 @@ func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
 		state := cmp.Or(string(b.Result), "active")
 		if b.Queued {
 			state = "queued"
+		} else if b.Covered {
+			state = "covered"
 		}
 		cells := []render.Cell{render.TimeCell(b.Time, now), render.State(state), render.RunID(b.RunID), render.Text(b.Trigger), render.TimeCell(b.RequestedAt, now), render.Text(b.By)}
 		if i == blocked { // the reason is the same for all queued times

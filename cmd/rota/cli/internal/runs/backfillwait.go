@@ -9,7 +9,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
-	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -25,6 +24,8 @@ type queueState struct {
 	// times holds every time in the range.
 	times   map[model.Time]*model.Backfill
 	blocked string
+	// requestedAt is the time of the newest request among the times.
+	requestedAt model.Time
 }
 
 // droppedSince counts the times that have left the queue without a new run. A time that had run before keeps its row,
@@ -42,26 +43,38 @@ func (s *queueState) droppedSince(before *queueState) (dropped int) {
 	return dropped
 }
 
-// waitForQueue waits until all times of a backfill or a heal have run. It returns an error if the latest run of any time
-// in the range did not succeed, or if times left the queue without a run.
-func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfilled) error {
+// droppedAtOnce counts the times that had left the queue when it was first read: their latest run is older than their request.
+func (s *queueState) droppedAtOnce() (dropped int) {
+	for _, b := range s.times {
+		if !b.Queued && b.EndedAt != 0 && b.EndedAt < b.RequestedAt && b.RequestedAt >= s.requestedAt {
+			dropped++
+		}
+	}
+	return dropped
+}
+
+// waitForQueue waits until all times of a backfill or a heal have run. It counts the times in the range whose latest run
+// did not succeed, and those that have left the queue without a run.
+func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfilled) (failed, dropped int, err error) {
 	progress, stop := app.StartProgress(cmd, "Waiting for the queued times")
 	defer stop()
-	ctx, finished, failed, dropped := cmd.Context(), 0, 0, 0
+	ctx, finished := cmd.Context(), 0
 	first := make([]queueState, len(request.Jobs)) // all queues are read at once, so that no later change is missed
 	for i := range request.Jobs {
-		var err error
 		if first[i], err = readQueue(ctx, client, &request.Jobs[i]); err != nil {
-			return waitFailed(cmd, request.Jobs[i].JobKey, err)
+			return 0, 0, waitFailed(cmd, request.Jobs[i].JobKey, err)
 		}
 		dropped += max(request.Jobs[i].Queued-len(first[i].times), 0)
+		if request.Jobs[i].Queued > 0 {
+			dropped += first[i].droppedAtOnce()
+		}
 	}
 	for i := range request.Jobs {
 		job, before := &request.Jobs[i], first[i]
 		for {
 			state, err := readQueue(ctx, client, job)
 			if err != nil {
-				return waitFailed(cmd, job.JobKey, err)
+				return 0, 0, waitFailed(cmd, job.JobKey, err)
 			}
 			dropped, before = dropped+state.droppedSince(&before), state
 			done := finished + max(job.Queued-state.left, 0)
@@ -73,13 +86,7 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 			tick.Sleep(ctx, queuePoll) // the next read reports a cancellation
 		}
 	}
-	if dropped > 0 {
-		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was changed or deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
-	}
-	if failed > 0 {
-		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results`, render.Count(failed, "run"))
-	}
-	return nil
+	return failed, dropped, nil
 }
 
 func waitFailed(cmd *cobra.Command, job model.JobKey, err error) error {
@@ -105,12 +112,13 @@ func readQueue(ctx context.Context, client *api.Client, job *api.BackfilledJob) 
 		if t.Time < job.First || t.Time > job.Last {
 			continue
 		}
+		state.requestedAt = max(state.requestedAt, t.RequestedAt)
 		switch state.times[t.Time] = &t.Backfill; {
 		case t.Queued || t.Result == "":
 			if state.left++; t.Blocked != "" {
 				state.blocked = t.Blocked
 			}
-		case t.Result != model.RunSucceeded:
+		case t.Result != model.RunSucceeded && !t.Covered:
 			state.failed++
 		}
 	}

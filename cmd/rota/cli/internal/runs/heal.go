@@ -24,8 +24,9 @@ nothing twice.
 After an incident, use --undone. It selects the times that have failed, were cancelled or were
 missed, and leaves out intended skips such as pauses. It only lists them until you add --yes.
 If a part of a time's run has succeeded, that run is resumed with the job's current version, so
-that nothing is done twice. A time for which this is unsafe is listed and left out; --again gives
-each time a new run instead.
+that nothing is done twice. If rota cannot tell whether that is right, it leaves the time out and
+prints one question for the job. --keep, --from-task or --again answers it for all selected times,
+and the job's make_up answers it permanently.
 
 For a run without a time in the ledger, use "rota retry". For times before the job existed, or
 to repeat times that have succeeded, use "rota backfill".`
@@ -66,6 +67,7 @@ func healCommand(a *app.App) *cobra.Command {
 	cmd.Flags().BoolVar(&flags.Undone, "undone", false, "select the failed, cancelled and missed times, and list them")
 	cmd.Flags().StringVar(&flags.Node, "node", "", "with --undone, only times that failed on `NODE`, were stopped there, or were waiting for it")
 	cmd.Flags().BoolVar(&flags.Again, "again", false, "give each time a new run, even if that repeats work that has succeeded")
+	answerFlags(cmd, &flags.Answer)
 	cmd.Flags().BoolVar(&flags.yes, "yes", false, "with --undone, run the times instead of listing them")
 	return cmd
 }
@@ -87,8 +89,10 @@ func (f *healFlags) check(cmd *cobra.Command, args []string) error {
 		return app.Usagef(cmd, "--node and --yes require --undone")
 	case f.Undone && given("wait") && !f.yes && !f.DryRun:
 		return app.Usagef(cmd, "without --yes, --undone only lists the times, so there is nothing to wait for")
+	case len(f.Answer.FromTasks) > 0 && len(args) == 0:
+		return app.Usagef(cmd, "--from-task names a task of one job: add JOB")
 	}
-	return nil
+	return checkAnswer(cmd, f.Answer, f.Again)
 }
 
 func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {
@@ -98,7 +102,7 @@ func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selec
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "they are done or already requested, or the reason is given below")
+	err = finishBackfill(a, cmd, client, &done, "they are done or already requested, or the reason is given below", healPreview(cmd, client, s, flags))
 	if err == nil && done.Queued+done.LeftOut == 0 && len(flags.Reasons) == 0 && !a.JSON() {
 		fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
 	}
@@ -115,7 +119,7 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below")
+	err = finishBackfill(a, cmd, client, &done, "they are already being made up, unless a reason is given below", healPreview(cmd, client, s, flags))
 	if a.JSON() {
 		return err
 	}
@@ -127,6 +131,15 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was started. To run these times, add --yes.")
 	}
 	return err
+}
+
+// healPreview returns a function that repeats a heal as a dry run.
+func healPreview(cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) previewFunc {
+	return func(period api.Period) (api.Backfilled, error) {
+		request := flags.HealRequest
+		request.Period, request.DryRun = period, true
+		return client.HealWith(cmd.Context(), s, request)
+	}
 }
 
 // adviseUndone names the failed and cancelled times that a request has not included, if any, and the command for them.
@@ -172,14 +185,12 @@ func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
 	fmt.Fprintf(w, "\nNot done, and left out until you decide what may run again: %s.\n", render.Count(done.Undecided, "time"))
 	for _, u := range undecided[:min(len(undecided), maxListedTimes)] {
 		fmt.Fprintf(w, "  %s for %s: %s\n", u.JobKey, a.FormatTime(u.Time), render.Clean(u.LeftOut))
-		if u.Fix != "" {
-			fmt.Fprintf(w, "    To continue: %s\n", render.Clean(u.Fix))
+		if u.Fix != "" && len(undecided) > 1 { // a question names the first such command
+			fmt.Fprintf(w, "    To settle only this time: %s\n", render.Clean(u.Fix))
 		}
 	}
 	writeUnlisted(w, done.Undecided-min(len(undecided), maxListedTimes))
-	if slices.ContainsFunc(undecided, func(u api.UndoneTime) bool { return !u.NeedsParams }) {
-		fmt.Fprintln(w, "To give these times new runs, which repeat all their work, add --again.")
-	}
+	writeQuestions(w, done.Questions...)
 }
 
 func writeTakenTimes(a *app.App, w *app.Output, times []api.UndoneTime, total int) {

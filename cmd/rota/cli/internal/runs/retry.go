@@ -32,12 +32,17 @@ succeeded are kept even if they have changed. New tasks run. A job that the run 
 called also continues with its current version. To use a parameter's new default, use
 --latest instead.
 
+If the results that would be kept may no longer hold, as after a cleanup or a later run, the
+command prints a question instead. Answer it with --keep, --from-task or --latest.
+
 --from-task also repeats a task that succeeded, and every task that follows it.
 
 --mark-done lets a task succeed without running, after you have done its work by hand.
 The mark covers all shards, except that a task with max_failures that has stopped midway
 continues with its remaining shards. A mark is refused if it would pass an approval, if
 the task's output is needed, or if a task before it has to run again.
+
+A retry fails if it skips a task that had failed. If the skip is right, --mark-done accepts it.
 
 If a job that the run has called has failed, mark the failed step in the called run, and
 then retry the caller. Marking the calling task is refused if that would pass steps that
@@ -57,7 +62,7 @@ is "allow". --dry-run does not check this. With --latest, the overlap policy app
 does to any new run.
 
 To make up all failed and missed times of a period, use "rota heal --undone --since TIME". To repeat times
-that have succeeded, use "rota backfill --again" or "rota run --time".`
+that have succeeded, use "rota backfill --again".`
 
 // retryOptions are the flags of rota retry.
 type retryOptions struct {
@@ -96,6 +101,7 @@ func retryCommand(a *app.App) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
+	flags.BoolVar(&o.Keep, "keep", false, "answer a question: keep what has succeeded, and run only the rest")
 	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
 	flags.StringArrayVar(&o.MarkDone, "mark-done", nil, "let this `TASK` succeed without running, because its work was done by hand; may be repeated")
 	flags.BoolVar(&o.MarkUnstarted, "mark-unstarted", false, "let --mark-done also pass the steps of called runs that never ran")
@@ -118,8 +124,8 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	switch {
 	case o.Latest && o.choosesShards():
 		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
-	case o.Latest && o.plansTasks():
-		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task, --mark-done or --dry-run")
+	case o.Latest && (o.plansTasks() || o.Keep):
+		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --keep, --from-task, --mark-done or --dry-run")
 	case o.choosesShards() && o.plansTasks():
 		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task, --mark-done or --dry-run")
 	case o.dryRun && (o.watch.wait || o.watch.follow):
@@ -138,15 +144,15 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (run api.Run, done string, err error) {
 	switch {
 	case o.choosesShards():
-		run, err = o.only.retry(ctx, client, notes, id)
+		run, err = o.only.retry(ctx, client, notes, id, o.Keep)
 		return run, "retried", err
 	case o.Latest:
 		run, err = client.RetryLatest(ctx, id)
 		return run, "started as a retry", err
-	case o.plansTasks():
-		run, err = o.retryTasks(ctx, client, notes, id)
-	default:
-		run, err = retryUnchanged(ctx, client, notes, id)
+	}
+	run, err = o.retryTasks(ctx, client, notes, id)
+	if err == nil && run.RetryOf != "" && run.Retries == 0 {
+		return run, "started as a retry, as the job's make_up says", nil
 	}
 	if len(o.MarkDone) > 0 && run.State == model.RunSucceeded {
 		return run, "resumed and has succeeded", err
@@ -160,34 +166,42 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	return run, "resumed", nil
 }
 
-// retryUnchanged retries a run without options, and names the called jobs of which it uses an old version.
-func retryUnchanged(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+// retryTasks retries a run, and prints what a person should know about the results that it keeps. If the retry is refused
+// until a question has been answered, it prints that question.
+func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
 	failed, _, _ := client.Run(ctx, id, api.Read{Brief: true}) // the retry itself reports any error
-	run, err := client.RetryRun(ctx, id)
+	plan, _ := client.PlanRetry(ctx, id, o.RetryRun)
+	run, err := client.RetryRunWith(ctx, id, o.RetryRun)
+	if reason, _ := api.ErrorReason(err); reason == api.ReasonNeedsAnswer && plan.Question != nil {
+		writeQuestions(notes, plan.Question)
+		return run, errors.New("the run was not retried: choose one of the commands above")
+	}
+	if err != nil {
+		return run, err
+	}
+	if plan.NewWorkspace != "" {
+		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
+			render.Clean(plan.NewWorkspace))
+	}
+	printNotes(notes, &plan)
+	printUnstarted(notes, &plan, "has passed")
+	for _, note := range renewalNotes(&run) {
+		fmt.Fprintln(notes, note)
+	}
 	for _, called := range failed.ChangedJobs {
-		if err == nil && called.Job != run.Job {
+		if !o.Update && !plan.NewRun && called.Job != run.Job {
 			fmt.Fprintf(notes, "The called job %s continues with version %d, but its current version is %d. If the run fails again, add --update.\n",
 				render.Clean(called.Job), called.Version, called.CurrentVersion)
 		}
 	}
-	return run, err
+	return run, nil
 }
 
-// retryTasks retries a run with options for its tasks, and warns if the run loses the files of its earlier tasks.
-func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
-	plan, _ := client.PlanRetry(ctx, id, o.RetryRun) // the retry itself reports any error
-	run, err := client.RetryRunWith(ctx, id, o.RetryRun)
-	if err == nil && plan.NewWorkspace != "" {
-		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
-			render.Clean(plan.NewWorkspace))
+// printNotes prints the doubts that do not keep a retry from starting.
+func printNotes(w io.Writer, plan *model.RetryPlan) {
+	for _, note := range plan.Notes {
+		fmt.Fprintf(w, "Note: %s.\n", render.Clean(note.Text))
 	}
-	if err == nil {
-		printUnstarted(notes, &plan, "has passed")
-	}
-	for _, note := range renewalNotes(&run) {
-		fmt.Fprintln(notes, note)
-	}
-	return run, err
 }
 
 // showRetryPlan prints the tasks that a retry would keep and run.
@@ -197,6 +211,13 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 		return err
 	}
 	return a.Show(cmd, plan, func(w *app.Output) {
+		if plan.Question != nil {
+			defer writeQuestions(w, plan.Question)
+		}
+		if plan.NewRun {
+			fmt.Fprintf(w, "A new run of version %d would repeat every task of run %s, as the job's make_up says.\n", plan.ToVersion, plan.RunID)
+			return
+		}
 		if plan.ToVersion == plan.FromVersion {
 			fmt.Fprintf(w, "Run %s would continue with its own version, %d.\n", plan.RunID, plan.FromVersion)
 		} else {
@@ -217,6 +238,7 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
 		}
 		w.Table(t)
+		printNotes(w, &plan)
 		printUnstarted(w, &plan, "would pass")
 	})
 }
@@ -239,7 +261,7 @@ type shardChoice struct {
 	shards []string
 }
 
-func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Writer, id string, keep bool) (api.Run, error) {
 	run, _, err := client.Run(ctx, id, api.Read{})
 	if err != nil {
 		return run, err
@@ -261,7 +283,7 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Wr
 			return run, fmt.Errorf("task %s has no shard %q that has started; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
 		}
 	}
-	if run, err = client.RetryShards(ctx, run.ID, task.Name, indexes); err == nil {
+	if run, err = client.RetryShardsWith(ctx, run.ID, task.Name, api.RetryShards{Shards: indexes, Keep: keep}); err == nil {
 		fmt.Fprintf(notes, "Shards of task %s that run again: %d.\n", task.Name, cmp.Or(len(indexes), task.Failed))
 	}
 	return run, err

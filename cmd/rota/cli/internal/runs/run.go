@@ -38,8 +38,9 @@ those nodes.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
 is in the job's time zone. If the job was due then, or once on that date, the run gets the params
-of that time and counts for it. It runs every task. To make up failed times without repeating
-what has succeeded, use "rota heal --undone --since TIME"; for a range of times, use "rota backfill".
+of that time and counts for it. It runs every task, so it needs --again if any work of that time has
+succeeded. To make up failed times without repeating what has succeeded,
+"rota heal --undone --since TIME"; for a range of times, use "rota backfill".
 
 If you change the params or the nodes of a job that starts by itself, the run is a side run: it
 starts no follower, satisfies no wait, and does not count for the job's regular work.
@@ -94,7 +95,7 @@ func runCommand(a *app.App) *cobra.Command {
 	flags.StringArrayVar(&o.asked, "ask-param", nil, "prompt for the value of the parameter `NAME` without showing it, or read it from standard input; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
 	flags.StringVar(&o.times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
-	flags.BoolVar(&o.again, "again", false, "run an incremental load for an old time even if it would load all data again")
+	flags.BoolVar(&o.again, "again", false, "with --time, run even if that repeats work that has succeeded, or loads data again")
 	flags.StringVar(&o.times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
 	flags.Var((*input.DurationFlag)(&o.times.in), "in", "start the run after this duration, such as 90m")
 	o.nodes.add(cmd)

@@ -7,8 +7,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// A failed run of an incremental job has the last successes of its start. If earlier times have been made up since, resuming
-// it with those values would load their data again. This file gives its unfinished loads the current values.
+// Before FeaturePlannedRedo, Apply gave the unfinished loads of a resumed run their current last successes, as scheduling/redo
+// does now.
 
 // loadRenewal describes the unfinished loads of a run whose last successes have advanced.
 type loadRenewal struct {

@@ -1,0 +1,46 @@
+package runs
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxPrintedQuestions is the number of jobs whose questions a heal prints.
+const maxPrintedQuestions = 10
+
+// answerFlags adds the flags with which heal and backfill continue runs despite doubts.
+func answerFlags(cmd *cobra.Command, answer *model.Answer) {
+	cmd.Flags().BoolVar(&answer.Keep, "keep", false, "answer a question: keep what has succeeded, and run only the rest")
+	cmd.Flags().StringArrayVar(&answer.FromTasks, "from-task", nil, "answer a question: also repeat this `TASK` and the tasks that follow it; may be repeated")
+}
+
+// checkAnswer refuses flags that contradict each other.
+func checkAnswer(cmd *cobra.Command, answer model.Answer, again bool) error {
+	switch {
+	case slices.Contains(answer.FromTasks, ""):
+		return app.Usagef(cmd, "--from-task requires the name of a task")
+	case again && !answer.IsZero():
+		return app.Usagef(cmd, "--again repeats everything, so it cannot be combined with --keep or --from-task")
+	}
+	return nil
+}
+
+// writeQuestions prints the first questions, each after an empty line.
+func writeQuestions(w io.Writer, questions ...*model.Question) {
+	for _, q := range questions[:min(len(questions), maxPrintedQuestions)] {
+		fmt.Fprintln(w)
+		for _, line := range q.Lines() {
+			fmt.Fprintln(w, render.Clean(line))
+		}
+	}
+	if more := len(questions) - maxPrintedQuestions; more > 0 {
+		fmt.Fprintf(w, "\nThere are questions for %s. Name a job to see its question, or use -o json.\n", render.Count(more, "more job"))
+	}
+}

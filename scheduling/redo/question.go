@@ -1,0 +1,246 @@
+package redo
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxTried bounds the plans with which a question tries each of its answers.
+const maxTried = 20
+
+// questioner writes the question for the plans of one job.
+type questioner struct {
+	p     *Planner
+	plans []*Plan
+	q     *model.Question
+	// command returns the command that gives an answer with the given flags. againFlag is the flag for a new run.
+	command   func(flags ...string) string
+	againFlag string
+}
+
+// AskAboutRun returns the question for the doubts and the notes of a plan from [Planner.Run], or nil if it has neither.
+func (p *Planner) AskAboutRun(plan *Plan) *model.Question {
+	if len(plan.Doubts)+len(plan.Notes) == 0 {
+		return nil
+	}
+	asked := *plan
+	asked.Doubts = slices.Concat(plan.Doubts, plan.Notes)
+	retry := plan.Resume
+	if retry == nil {
+		retry = &fsm.RetryRunWithOptions{}
+	}
+	a := questioner{p: p, plans: []*Plan{&asked}, againFlag: "--latest", command: func(flags ...string) string {
+		if flags[0] == "--latest" {
+			return retryCommand(plan.run.ID, false, flags)
+		}
+		if retry.MarkUnstarted {
+			flags = append([]string{"--mark-unstarted"}, flags...)
+		}
+		return retryCommand(plan.run.ID, retry.Version != 0, append(flagForEach("--mark-done", retry.MarkDone), flags...))
+	}}
+	return a.ask(p.text("Run %s of job %s needs your decision:", plan.run.ID, plan.Job))
+}
+
+// AskAboutTimes returns the question for the plans of a job's times that have doubts. span covers all selected times of the
+// job, because one answer applies to all of them. command returns the command that selects them, with further flags.
+func (p *Planner) AskAboutTimes(plans []*Plan, span model.Range, command func(flags ...string) string) *model.Question {
+	a := questioner{p: p, plans: plans, command: command, againFlag: "--again"}
+	text := p.text("Job %s needs your decision for %d times:", plans[0].Job, len(plans))
+	if len(plans) == 1 {
+		text = p.text("Job %s needs your decision for 1 time:", plans[0].Job)
+	}
+	q := a.ask(text)
+	q.Range = &span
+	if spec := p.View.LatestVersion(q.JobKey).Spec(); spec.MakeUp == "" && a.has(model.DoubtOtherRun, model.DoubtLoaded) && !p.View.IsAwaited(spec) {
+		q.Advice = append(q.Advice, p.text(`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`))
+	}
+	return q
+}
+
+func (a *questioner) ask(text string) *model.Question {
+	a.q = &model.Question{JobKey: a.plans[0].Job, Text: text, Choices: []model.Choice{}}
+	for _, plan := range a.plans {
+		for _, d := range plan.Doubts {
+			// A doubt that no repeated task removes has other answers than the rest of its kind.
+			if !slices.ContainsFunc(a.q.Doubts, func(known model.Doubt) bool { return known.Kind == d.Kind && (known.Tasks == nil) == (d.Tasks == nil) }) {
+				a.q.Doubts = append(a.q.Doubts, d)
+			}
+		}
+	}
+	offers := []func(){a.offerKeep, a.offerFromTask, a.offerAgain, a.offerRetry}
+	if a.has(model.DoubtFailedAgain) {
+		offers = []func(){a.offerFromTask, a.offerAgain, a.offerKeep, a.offerRetry}
+	}
+	for _, offer := range offers {
+		offer()
+	}
+	for i, c := range a.q.Choices {
+		if c.MakeUp != "" {
+			a.q.Advice = append(a.q.Advice, a.p.text("To always give answer %d, add make_up = %q to the job.", i+1, c.MakeUp))
+		}
+	}
+	return a.q
+}
+
+// has reports whether the question has a doubt of one of the given kinds.
+func (a *questioner) has(kinds ...string) bool {
+	return slices.ContainsFunc(a.q.Doubts, func(d model.Doubt) bool { return slices.Contains(kinds, d.Kind) })
+}
+
+// works reports whether an answer lets any of the work start. It tries the newest plans, whose runs are the last to leave memory.
+func (a *questioner) works(answer model.Answer, again bool) bool {
+	return slices.ContainsFunc(a.plans[max(len(a.plans)-maxTried, 0):], func(plan *Plan) bool {
+		answered := plan.with(answer, again)
+		return answered != nil && len(answered.Doubts) == 0
+	})
+}
+
+// storable returns a value of make_up if it would answer all doubts, and the job does not have it yet. Otherwise it returns "".
+func (a *questioner) storable(makeUp string) string {
+	for _, d := range a.q.Doubts {
+		if !answeredBy(makeUp)(d) || a.p.View.LatestVersion(a.q.JobKey).Spec().MakeUp == makeUp {
+			return ""
+		}
+	}
+	return makeUp
+}
+
+func (a *questioner) hasWork() bool {
+	return slices.ContainsFunc(a.plans, func(plan *Plan) bool { return plan.hasWork })
+}
+
+func isAboutDefault(d model.Doubt) bool { return d.Kind == model.DoubtOutdated && d.Tasks == nil }
+
+func isAboutResult(d model.Doubt) bool { return d.Kind == model.DoubtOutdated && d.Tasks != nil }
+
+func (a *questioner) offerKeep() {
+	if !a.works(model.Answer{Keep: true}, false) {
+		return
+	}
+	p := a.p
+	var risks []string
+	if slices.ContainsFunc(a.q.Doubts, isAboutDefault) {
+		risks = append(risks, p.text("the run needs the current default"))
+	}
+	if a.has(model.DoubtOtherRun, model.DoubtCleanup, model.DoubtFailedAgain) || slices.ContainsFunc(a.q.Doubts, isAboutResult) {
+		risks = append(risks, p.text("the rest needs a result that is gone or outdated, such as a file at a fixed path"))
+	}
+	if a.has(model.DoubtLoaded) {
+		risks = append(risks, p.text("a period must not be loaded twice"))
+	}
+	if a.has(model.DoubtRepeats, model.DoubtUnknown) {
+		risks = append(risks, p.text("work that may be done already must not happen twice"))
+	}
+	if a.has(model.DoubtSkipped) {
+		risks = append(risks, p.text("the reason for the skip still holds"))
+	}
+	text := p.text("Run the work anyway. This is wrong if %s.", strings.Join(risks, p.text(", or if ")))
+	if a.hasWork() {
+		text = p.text("Keep what has succeeded, and run only the rest. This is wrong if %s.", strings.Join(risks, p.text(", or if ")))
+	}
+	a.add(model.Choice{Answer: model.ChoiceKeep, Text: text, Command: a.command("--keep"), MakeUp: a.storable(model.MakeUpKeep)})
+}
+
+func (a *questioner) offerFromTask() {
+	named := map[string]bool{}
+	for _, plan := range a.plans {
+		for _, d := range plan.Doubts {
+			for _, name := range d.Tasks {
+				named[name] = true
+			}
+		}
+	}
+	tasks := firstTasks(a.p.View.LatestVersion(a.q.JobKey).Spec(), named)
+	if len(tasks) == 0 || len(tasks) > model.MaxFromTasks || !a.works(model.Answer{FromTasks: tasks}, false) {
+		return
+	}
+	a.add(model.Choice{
+		Answer: model.ChoiceFromTask, Tasks: tasks, Command: a.command(flagForEach("--from-task", tasks)...),
+		Text: a.p.text("Repeat task %s and the tasks after it. This is wrong if their work must not happen twice. If the result of an earlier task is gone too, name that task.",
+			model.Few(tasks, maxNamedTasks)),
+	})
+}
+
+// firstTasks returns those of the named tasks that no other one precedes. Repeating them repeats all the others.
+func firstTasks(spec *model.JobSpec, named map[string]bool) (first []string) {
+	repeated := map[string]bool{}
+	for _, t := range model.InOrder(spec) {
+		repeated[t.Name] = slices.ContainsFunc(t.DependsOn, func(name string) bool { return repeated[name] })
+		if named[t.Name] && !repeated[t.Name] {
+			first, repeated[t.Name] = append(first, t.Name), true
+		}
+	}
+	return first
+}
+
+func (a *questioner) offerAgain() {
+	needsAgain := a.has(model.DoubtFullLoad, model.DoubtNoResume, model.DoubtOutdated)
+	if !a.hasWork() && !needsAgain || !a.works(model.Answer{}, true) { // without any work, keeping does the same
+		return
+	}
+	text := a.p.text("Run everything again. This is wrong if work that has succeeded must not happen twice, such as a payment or an email.")
+	if a.has(model.DoubtFullLoad) {
+		text = a.p.text("Run everything again, and load all data. This is wrong if data must not be loaded twice, or other work must not happen twice.")
+	}
+	a.add(model.Choice{Answer: model.ChoiceAgain, Text: text, Command: a.command(a.againFlag), MakeUp: a.storable(model.MakeUpAgain)})
+}
+
+// offerRetry offers the first retry of a single run that settles a doubt.
+func (a *questioner) offerRetry() {
+	for _, plan := range a.plans[:min(len(a.plans), maxTried)] {
+		if choice := a.p.RetryFor(plan); choice != nil {
+			a.add(*choice)
+			return
+		}
+	}
+}
+
+func (a *questioner) add(c model.Choice) { a.q.Choices = append(a.q.Choices, c) }
+
+// RetryFor returns the retry with which a person can settle the doubts of a plan in another way than by an answer, or nil.
+// That is a retry that keeps the run's params, or one that marks tasks as done.
+func (p *Planner) RetryFor(plan *Plan) *model.Choice {
+	run, marks := plan.run, plan.mayBeDone
+	if run == nil || len(marks) == 0 && !plan.Has(model.DoubtParams) || len(marks) > model.MaxFromTasks {
+		return nil
+	}
+	update := p.View.Job(plan.Job).Version != run.Version
+	retry, err := p.Run(run, Retry{Update: update, MarkDone: marks})
+	if err != nil {
+		return nil
+	}
+	if len(marks) == 0 {
+		return &model.Choice{Answer: model.ChoiceRetry, RunID: run.ID, Command: retryCommand(run.ID, update, nil), Text: p.text("Retry run %s, which keeps its params.", run.ID)}
+	}
+	if _, err := p.View.PlanRetry(retry.Resume); err != nil { // it also checks the steps of called runs
+		return nil
+	}
+	flags, listed := flagForEach("--mark-done", marks), model.Few(marks, maxNamedTasks)
+	if len(retry.Doubts) > 0 {
+		flags = append(flags, "--keep")
+	}
+	text := p.text("Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done.", listed, run.ID)
+	if run.Failure.Is(model.CauseSkipped) {
+		text = p.text("Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.", run.ID, listed)
+	}
+	return &model.Choice{Answer: model.ChoiceMarkDone, Tasks: marks, RunID: run.ID, Text: text, Command: retryCommand(run.ID, update, flags)}
+}
+
+func retryCommand(run string, update bool, flags []string) string {
+	words := []string{"rota", "retry", run}
+	if update {
+		words = append(words, "--update")
+	}
+	return input.ShellWords(append(words, flags...)...)
+}
+
+func flagForEach(flag string, values []string) (words []string) {
+	for _, value := range values {
+		words = append(words, flag, value)
+	}
+	return words
+}

@@ -1,0 +1,282 @@
+package redo
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+const (
+	// maxNamedTasks bounds the tasks that one doubt names.
+	maxNamedTasks = 5
+	// maxCalledRuns bounds the called runs of one task that a plan examines. The others count as a doubt.
+	maxCalledRuns = 1000
+)
+
+// resumption is the retry of a run, whose steps are being examined for doubts.
+type resumption struct {
+	p    *Planner
+	plan *Plan
+	run  *model.Run
+	Retry
+	version *model.JobVersion
+	steps   map[string]model.TaskRetry
+	// repeatable has the tasks that run again because their loads get new values.
+	repeatable map[string]bool
+}
+
+// resume returns the unsettled plan to continue a run.
+func (p *Planner) resume(run *model.Run, r Retry) (*Plan, error) {
+	cmd := r.Command(p.View, run, p.Now)
+	version := p.View.Version(run.JobKey(), cmp.Or(cmd.Version, run.Version))
+	s := &resumption{p: p, plan: &Plan{Job: run.JobKey(), Resume: cmd, run: run}, run: run, Retry: r, version: version}
+	if version != nil {
+		s.repeatable = p.renewLoads(cmd, run, version)
+	}
+	steps, err := fsm.PlanSteps(p.View, run, cmd)
+	if err != nil {
+		return nil, err
+	}
+	s.steps = make(map[string]model.TaskRetry, len(steps.Tasks))
+	for _, step := range steps.Tasks {
+		s.steps[step.Name] = step
+	}
+	s.plan.hasWork = p.View.HasDoneWork(run)
+	tasks := model.InOrder(version.Spec())
+	s.doubtKeptResults(tasks, steps.NewWorkspace)
+	s.doubtCleanups(tasks)
+	s.doubtRepeats(tasks, steps.Tasks)
+	s.doubtDefaults()
+	p.doubtLoads(s.plan, run, version, s.runs)
+	p.doubtLateSuccess(s.plan, s.runs)
+	if !slices.ContainsFunc(p.View.SkippedOwed(run), func(name string) bool { return slices.Contains(r.MarkDone, name) }) {
+		p.doubtSkipped(s.plan)
+	}
+	p.doubtUnknown(s.plan, r.Unknown)
+	return s.plan, nil
+}
+
+// runs reports whether the retry runs a task, or a part of it.
+func (s *resumption) runs(task string) bool {
+	action := s.steps[task].Action
+	return action == model.RetryContinues || action == model.RetryRepeats || action == model.RetryAdds
+}
+
+// onlyWaits reports whether a task has no effect of its own, like a wait or an approval.
+func onlyWaits(t *model.Task) bool { return t.OnlyWaits() && !t.CallsJob() }
+
+// keepsResult reports whether the retry relies on something that a task has done.
+func (s *resumption) keepsResult(t *model.Task) bool {
+	switch rt := s.p.View.Task(s.run.ID, t.Name); {
+	case rt == nil || onlyWaits(t):
+		return false
+	case s.steps[t.Name].Action == model.RetryKeeps:
+		return rt.State == model.TaskSucceeded
+	default:
+		return s.steps[t.Name].Action == model.RetryContinues && s.p.View.TaskHasDoneWork(s.run, rt)
+	}
+}
+
+// keptAncestors returns the tasks whose results are kept, and that come before work that remains. nearest has those of them
+// that no other one follows. tasks must be in order.
+func (s *resumption) keptAncestors(tasks []*model.Task) (kept []*model.Task, nearest []string) {
+	beforeWork, beforeKept := map[string]bool{}, map[string]bool{}
+	for _, t := range slices.Backward(tasks) {
+		isKept := beforeWork[t.Name] && s.keepsResult(t)
+		if isKept {
+			kept = append(kept, t)
+		}
+		if isKept && !beforeKept[t.Name] {
+			nearest = append(nearest, t.Name)
+		}
+		remains := s.runs(t.Name) && !onlyWaits(t) && t.RunIf != model.RunIfAnyFailed
+		for _, name := range t.DependsOn {
+			beforeWork[name] = beforeWork[name] || beforeWork[t.Name] || remains
+			beforeKept[name] = beforeKept[name] || beforeKept[t.Name] || isKept
+		}
+	}
+	slices.Reverse(kept)
+	slices.Reverse(nearest)
+	return kept, nearest
+}
+
+// doubtKeptResults adds the doubts about the results that the remaining work may need.
+func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) {
+	p := s.p
+	for _, t := range tasks {
+		if step := s.steps[t.Name]; step.Changed && step.Action == model.RetryKeeps && s.keepsResult(t) {
+			s.plan.doubt(model.DoubtOutdated, p.text("task %s has changed since it succeeded", t.Name), t.Name)
+		}
+	}
+	kept, nearest := s.keptAncestors(tasks)
+	if len(kept) == 0 {
+		return
+	}
+	var since model.Time
+	names := make([]string, len(kept))
+	for i, t := range kept {
+		rt := p.View.Task(s.run.ID, t.Name)
+		if names[i] = t.Name; rt.State == model.TaskSucceeded {
+			since = model.Earliest(since, rt.EndedAt)
+		} else {
+			since = model.Earliest(since, rt.StartedAt)
+		}
+		if t.Sensitive {
+			s.plan.doubt(model.DoubtOutdated, p.text("task %s is sensitive, so its result may have expired", t.Name), t.Name)
+		}
+	}
+	listed := model.Few(names, maxNamedTasks)
+	if text := s.otherRunSince(since, listed); text != "" {
+		s.plan.doubt(model.DoubtOtherRun, text, nearest...)
+	}
+	s.plan.Basis = p.basisOf(s.run)
+	if newWorkspace != "" {
+		s.plan.doubt(model.DoubtOutdated, p.text("the run would get an empty workspace, without the files of task %s", listed), names[0])
+	}
+	if s.hasFailedAgain() {
+		s.plan.doubt(model.DoubtFailedAgain, p.text("run %s was resumed before and has failed in the same way, so the results of task %s may be at fault", s.run.ID, listed), nearest...)
+	}
+}
+
+// otherRunSince describes the run that may have replaced the results of the listed tasks, which are as old as since. It
+// returns "" if it is certain that there is none.
+func (s *resumption) otherRunSince(since model.Time, listed string) string {
+	p, key := s.p, s.run.JobKey()
+	for _, other := range p.startedRuns(key) {
+		// The order of the log also holds if the clock was set back.
+		isLater := !other.State.Ended() || other.EndedAt > since || other.CreateIndex > s.run.ModifyIndex
+		if isLater && other.ID != s.run.ID && other.OverlapGroup.Conflicts(s.run.OverlapGroup) {
+			return p.text("run %s has run since, and may have replaced the results of task %s", other.ID, listed)
+		}
+	}
+	removed := slices.ContainsFunc(cmp.Or(p.View.Stats(key), &model.JobStats{}).Removed, func(r model.RemovedRuns) bool { return r.Until > since })
+	if losses := p.View.Settings().Losses; removed || losses != nil && losses.RestoredAt > since {
+		return p.text("other runs may have run since, and replaced the results of task %s", listed)
+	}
+	if s.Preceded {
+		return p.text("the run for an earlier time goes first, and may replace the results of task %s", listed)
+	}
+	return ""
+}
+
+// startedRuns returns the runs of a job that have started, newest first.
+func (p *Planner) startedRuns(key model.JobKey) []*model.Run {
+	runs, known := p.started[key]
+	if known {
+		return runs
+	}
+	runs = slices.DeleteFunc(slices.Collect(p.View.RunsBack(key)), func(r *model.Run) bool { return r.StartedAt == 0 })
+	if p.started == nil {
+		p.started = map[model.JobKey][]*model.Run{}
+	}
+	p.started[key] = runs
+	return runs
+}
+
+// hasFailedAgain reports whether the run's last retry has failed like the try before it, and the job has not changed since.
+func (s *resumption) hasFailedAgain() bool {
+	culprit := s.p.View.Culprit(s.run)
+	if s.run.Retries == 0 || s.run.State != model.RunFailed || culprit == nil || s.p.View.Job(s.run.JobKey()).Version != s.run.Version {
+		return false
+	}
+	last := culprit.LastAttempt()
+	return slices.ContainsFunc(culprit.Past, func(a model.Attempt) bool {
+		return a.Number != last.Number && a.EndedAt <= s.run.EndedBefore && a.Outcome == last.Outcome && a.ExitCode == last.ExitCode
+	})
+}
+
+// doubtCleanups adds a doubt for each task that has handled the failure, and may thereby have undone a kept result.
+func (s *resumption) doubtCleanups(tasks []*model.Task) {
+	keptBefore := map[string]string{} // for each task, the first task with kept work among its ancestors and itself
+	for _, t := range tasks {
+		isReopened := false
+		for _, name := range t.DependsOn {
+			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], keptBefore[name])
+			isReopened = isReopened || s.steps[name].Action != model.RetryKeeps
+		}
+		rt := s.p.View.Task(s.run.ID, t.Name)
+		handlesFailure := t.RunIfStopped || !t.StopsAtFailure()
+		if kept := keptBefore[t.Name]; kept != "" && handlesFailure && isReopened && rt != nil && rt.StartedAt != 0 {
+			s.plan.doubt(model.DoubtCleanup, s.p.text("task %s has run after the failure, and may have undone the work of task %s", t.Name, kept), kept)
+			s.repeatable[t.Name] = true // one doubt is enough
+		} else if kept == "" && s.keepsResult(t) && s.p.View.TaskHasDoneWork(s.run, rt) {
+			keptBefore[t.Name] = t.Name
+		}
+	}
+}
+
+// doubtRepeats adds a doubt for each task in which work that has succeeded would run again, also in the runs that it has called.
+func (s *resumption) doubtRepeats(tasks []*model.Task, steps []model.TaskRetry) {
+	p := s.p
+	hasWork := func(name string) bool {
+		rt := p.View.Task(s.run.ID, name)
+		return rt != nil && !s.repeatable[name] && p.View.TaskHasDoneWork(s.run, rt)
+	}
+	added := slices.IndexFunc(steps, func(step model.TaskRetry) bool { return step.Action == model.RetryAdds })
+	removed := slices.IndexFunc(steps, func(step model.TaskRetry) bool { return step.Action == model.RetryRemoves && hasWork(step.Name) })
+	if added >= 0 && removed >= 0 {
+		s.plan.doubt(model.DoubtRepeats, p.text("task %s is new, and may repeat the work of the removed task %s", steps[added].Name, steps[removed].Name))
+	}
+	for _, t := range tasks {
+		switch step := s.steps[t.Name]; {
+		case !s.runs(t.Name):
+		case hasWork(t.Name) && (step.Action == model.RetryRepeats || t.CallsJob() && step.Changed):
+			s.plan.doubt(model.DoubtRepeats, p.text("the work that has succeeded in task %s would run again", t.Name))
+		case t.CallsJob() && step.Action == model.RetryContinues:
+			s.doubtCalledRuns(t.Name)
+		}
+	}
+}
+
+// doubtCalledRuns adds the first doubt of each kind about the runs that a task would resume.
+func (s *resumption) doubtCalledRuns(task string) {
+	p, examined, kinds := s.p, 0, map[string]bool{}
+	for call := range p.View.OpenCalls(p.View.Task(s.run.ID, task)) {
+		child := p.View.Run(call.Child)
+		if examined++; child == nil || examined > maxCalledRuns {
+			s.plan.doubt(model.DoubtRepeats, p.text("run %s, which task %s has called, cannot be checked, so its work may run again", call.Child, task), task)
+			return
+		}
+		for _, d := range s.doubtsOfCalled(child) {
+			if !kinds[d.Kind] {
+				kinds[d.Kind] = true
+				s.plan.doubt(d.Kind, p.text("in the called job %s, %s", child.Job, d.Text), task)
+			}
+		}
+	}
+}
+
+// doubtsOfCalled returns the doubts about resuming a called run that its own job does not answer.
+func (s *resumption) doubtsOfCalled(child *model.Run) []model.Doubt {
+	p := s.p
+	if successor, _ := p.View.SuccessorOf(child); successor != "" || !child.State.Ended() || child.State == model.RunSucceeded {
+		return nil
+	}
+	plan, err := p.resume(child, Retry{Request: Request{Preceded: s.Preceded}, Update: s.Update})
+	switch {
+	case err != nil && p.View.HasDoneWork(child):
+		return []model.Doubt{{Kind: model.DoubtRepeats, Text: p.text("a part of run %s has succeeded, and it cannot be resumed (%s)", child.ID, err)}}
+	case err != nil:
+		return nil
+	}
+	plan.settle(model.Answer{}, p.View.LatestVersion(child.JobKey()).Spec().MakeUp)
+	if plan.Basis != nil { // another run of the caller would call that job too
+		s.plan.Basis = p.basisOf(s.run)
+	}
+	return plan.Doubts
+}
+
+// doubtDefaults adds a doubt if the run has a default that its job no longer has, because a retry keeps all values.
+func (s *resumption) doubtDefaults() {
+	current, given, values := s.p.View.LatestVersion(s.run.JobKey()).Spec(), s.run.GivenParams(), s.run.ExactParams()
+	for i := range current.Params {
+		param := &current.Params[i]
+		value, has := values[param.Name]
+		if _, isGiven := given[param.Name]; has && !isGiven && param.Default != nil && *param.Default != value && !current.SchedulesSet(param.Name, value) {
+			s.plan.doubt(model.DoubtOutdated, s.p.text("run %s keeps the old default of param %q, and only a new run gets the current one", s.run.ID, param.Name))
+			return
+		}
+	}
+}

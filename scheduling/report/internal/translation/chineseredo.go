@@ -1,0 +1,63 @@
+package translation
+
+// chineseRedo holds the doubts and the questions of scheduling/redo.
+var chineseRedo = Locale{
+	"its run was given params, which a new run would not get":                  "它的运行带有参数，而新的运行不会得到这些参数",
+	"a part of run %s may have succeeded, and only the archive has its result": "运行 %s 可能已部分成功，而其结果只在归档中",
+	"run %s has left memory, and a part of it may have succeeded":              "运行 %s 已不在内存中，且可能已部分成功",
+	"a part of run %s has succeeded, and it cannot be resumed (%s)":            "运行 %s 已部分成功，但无法继续（%s）",
+	"run %s is doing the work of that time":                                    "运行 %s 正在执行该时间的工作",
+	"run %s has done a part of the work, which a new run would repeat":         "运行 %s 已完成部分工作，新的运行会重复这部分工作",
+	"run %s has already done the work of that time":                            "运行 %s 已完成该时间的工作",
+	"run %s has since done a part of the same work, which would run again":     "此后运行 %s 已完成同一工作的一部分，这部分会再次运行",
+	"run %s may have done more work between a backup and its restore":          "运行 %s 可能在备份与恢复之间完成了更多工作",
+	"run %s was to make up task %s, but has skipped it":                        "运行 %s 本应补跑任务 %s，却跳过了它",
+	"a lost node has reported a success of task %s that did not count":         "失联的节点报告过任务 %s 的一次未被计入的成功",
+	"a later run has loaded its period, and task %s would load it again":       "之后的运行已加载该时段，任务 %s 会再次加载它",
+	"task %s has changed since it succeeded":                                   "任务 %s 在成功之后已被修改",
+	"task %s is sensitive, so its result may have expired":                     "任务 %s 是敏感任务，其结果可能已过期",
+	"the run would get an empty workspace, without the files of task %s":       "该运行会得到空的工作区，其中没有任务 %s 的文件",
+	"run %s has run since, and may have replaced the results of task %s":       "此后运行 %s 执行过，可能已替换任务 %s 的结果",
+	"other runs may have run since, and replaced the results of task %s":       "此后可能有其他运行执行过，并替换了任务 %s 的结果",
+	"the work that has succeeded in task %s would run again":                   "任务 %s 中已成功的工作会再次运行",
+	"task %s is new, and may repeat the work of the removed task %s":           "任务 %s 是新增的，可能重复已移除的任务 %s 的工作",
+	"in the called job %s, %s":                                                 "在被调用的作业 %s 中，%s",
+
+	"the run for an earlier time goes first, and may replace the results of task %s":                             "更早时间的运行会先执行，可能替换任务 %s 的结果",
+	"task %s has run after the failure, and may have undone the work of task %s":                                 "任务 %s 在失败之后运行过，可能已撤销任务 %s 的工作",
+	"run %s, which task %s has called, cannot be checked, so its work may run again":                             "无法检查任务 %[2]s 调用的运行 %[1]s，因此其工作可能再次运行",
+	"run %s keeps the old default of param %q, and only a new run gets the current one":                          "运行 %s 保留参数 %q 的旧默认值，只有新的运行才会使用当前默认值",
+	"run %s was resumed before and has failed in the same way, so the results of task %s may be at fault":        "运行 %s 曾被继续，又以同样的方式失败，因此问题可能出在任务 %s 的结果",
+	"no success before that time is known, and later times have been loaded, so a run would load all data again": "该时间之前没有已知的成功，而之后的时间已加载，因此运行会重新加载全部数据",
+
+	"Run %s of job %s needs your decision:":    "作业 %[2]s 的运行 %[1]s 需要您决定：",
+	"Job %s needs your decision for %d times:": "作业 %s 有 %d 个时间需要您决定：",
+	"Job %s needs your decision for 1 time:":   "作业 %s 有 1 个时间需要您决定：",
+
+	"Run the work anyway. This is wrong if %s.":                                        "仍然执行该工作。如果%s，则不应选择此项。",
+	"Keep what has succeeded, and run only the rest. This is wrong if %s.":             "保留已成功的部分，只运行其余部分。如果%s，则不应选择此项。",
+	"the rest needs a result that is gone or outdated, such as a file at a fixed path": "其余部分需要已丢失或已过时的结果（例如固定路径上的文件）",
+	"the run needs the current default":                                                "该运行需要当前的默认值",
+	"a period must not be loaded twice":                                                "同一时段不能加载两次",
+	"work that may be done already must not happen twice":                              "可能已完成的工作不能执行两次",
+	"the reason for the skip still holds":                                              "跳过的原因仍然存在",
+	", or if ":                                                                         "，或者",
+	"Retry run %s, which keeps its params.":                                            "重试运行 %s，它会保留其参数。",
+	"To always give answer %d, add make_up = %q to the job.":                           "要始终采用答案 %d，请在作业中添加 make_up = %q。",
+
+	"Repeat task %s and the tasks after it. This is wrong if their work must not happen twice. If the result of an earlier task is gone too, name that task.": "" +
+		"重新运行任务 %s 及其后的任务。如果它们的工作不能执行两次，则不应选择此项。如果更早任务的结果也已丢失，请指定那个任务。",
+	"Run everything again. This is wrong if work that has succeeded must not happen twice, such as a payment or an email.": "" +
+		"全部重新运行。如果已成功的工作（例如付款或邮件）不能执行两次，则不应选择此项。",
+	"Run everything again, and load all data. This is wrong if data must not be loaded twice, or other work must not happen twice.": "" +
+		"全部重新运行，并加载全部数据。如果数据不能加载两次，或其他工作不能执行两次，则不应选择此项。",
+	"Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done.": "" +
+		"将运行 %[2]s 的任务 %[1]s 视为已完成，只运行其余部分。除非该工作确已完成，否则不应选择此项。",
+	"Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.": "" +
+		"接受运行 %s 跳过了任务 %s 及其后的任务。如果仍需要它们的工作，则不应选择此项。",
+	`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`: "" +
+		`如果每次运行都会完成所有未完成的工作（例如同步），请添加 make_up = "next_run"。之后的成功就会覆盖这类时间。`,
+
+	"First repair run %s of job %s, for which it has waited. Then retry run %s": "请先修复它所等待的作业 %[2]s 的运行 %[1]s，然后重试运行 %[3]s",
+	"A later run has done its work":                                             "之后的运行已完成它的工作",
+}
