@@ -20,6 +20,7 @@ var timesThatStay = map[string]string{
 	"JobStats.Troubled.MissedAt": "a due time", "JobStats.Troubled.UndoneFrom": "a due time",
 	"Backfill.Time": "a due time", "Backfill.Row": "a due time", "Backfill.Upstream.DueAt": "a copy that nothing reads",
 	"Follow.Days.For": "a due time", "Follow.For": "a due time",
+	"Follow.GapFrom": "the end of a run", "Follow.GapUntil": "the end of a run",
 }
 
 // eachTime calls visit for every time in a row, and allocates what is needed to reach it.

@@ -313,6 +313,11 @@ func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 	if f.Reason != model.ReasonSuperseded {
 		reportMissed(c, f, run, due, at)
 	}
+	countOutcome(c, f, at)
+}
+
+// countOutcome adds a stored fire that has received its outcome to its job's statistics, and applies the history limit.
+func countOutcome(c *change, f *model.Fire, at model.Time) {
 	job := f.JobKey()
 	stats := c.statsFor(job)
 	if f.Outcome == model.OutcomeRan && c.supports(model.FeatureCauses) {

@@ -28,6 +28,9 @@ type Follow struct {
 	For model.Time `codec:"f,omitempty" json:"-"`
 	// Days takes the place of RunID for a follower of the same day: the successes that no run has followed yet.
 	Days []Success `codec:"d,omitempty" json:"-"`
+	// GapFrom and GapUntil span the ends of the successes that may not have reached the follower; see [RecordMissedTimes].
+	GapFrom  model.Time `codec:"gf,omitempty" json:"-"`
+	GapUntil model.Time `codec:"gu,omitempty" json:"-"`
 }
 
 func (f *Follow) key() []byte {

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -69,6 +70,7 @@ func passSuccess(c *change, item *BacklogItem, at model.Time) {
 			continue // applying a job starts no run
 		}
 		if model.IsForeign(f.Upstream) && c.UpstreamJob(f.Namespace, f.Upstream) == nil {
+			noteGap(c, f, cmp.Or(c.Run(success.RunID), &model.Run{}).EndedAt, at)
 			c.chargeFollower(f)
 			continue
 		}

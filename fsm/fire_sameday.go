@@ -53,7 +53,7 @@ func (v *View) followsByDay(key model.JobKey) bool {
 
 // renoted returns an entry with its successes in the form that a new after_when or after_timezone needs.
 func (v *View) renoted(old *Follow, spec *model.JobSpec) *Follow {
-	f := &Follow{Namespace: old.Namespace, Upstream: old.Upstream, Job: old.Job}
+	f := &Follow{Namespace: old.Namespace, Upstream: old.Upstream, Job: old.Job, GapFrom: old.GapFrom, GapUntil: old.GapUntil}
 	successes := old.Days
 	if old.RunID != "" {
 		successes = []Success{{RunID: old.RunID, For: cmp.Or(v.workTimeOf(old.RunID), old.For, old.At), At: old.At}}

@@ -159,6 +159,7 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	version.Version = job.Version
 	c.putVersion(version)
 	putFollows(c, key, replaced, &p.Spec)
+	noteGapsSinceDeletion(c, deleted, at)
 	putWatch(c, key, p.Spec.WatchRules(), at)
 	recountPools(c, replaced, &p.Spec)
 	countReceivers(c, replaced, -1)

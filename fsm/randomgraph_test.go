@@ -9,10 +9,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// changeRun draws a change of one run, or dates the successes that wait for it.
+// changeRun draws a change of one run, dates the successes that wait for it, or closes the gap of a follower.
 func (a *author) changeRun(v *View) (model.Opcode, any) {
 	runs := slices.Collect(v.AllRuns(""))
 	n := a.rng.IntN(4)
+	if f := First(v.FollowerGaps()); f == nil && n == 0 && v.index%3 == 0 {
+		return model.OpRecordMissedTimes, RecordMissedTimes{At: a.now, Job: key("a"), Upstream: "b"}
+	} else if f != nil && n < 2 {
+		missed := Success{RunID: "missed", For: f.GapFrom, At: f.GapUntil}
+		return model.OpRecordMissedTimes, RecordMissedTimes{
+			At: a.now, Job: f.JobKey(), Version: v.Job(f.JobKey()).Version, Upstream: f.Upstream, GapUntil: f.GapUntil, Times: []MissedTime{{Success: missed}}, Closes: true,
+		}
+	}
 	if n == 0 || len(runs) == 0 {
 		cmd := DateSuccesses{At: a.now}
 		for f := range v.Undated() {

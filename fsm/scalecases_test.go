@@ -192,6 +192,12 @@ func runCases() []scaleCase {
 		}},
 		{op: model.OpNoteTrigger, name: "largest run", command: func(s *scaledLab) any { return s.event("a", "n1", inbox, 0) },
 			state: noJobs.then(func(s *scaledLab) { s.put(watching("a", model.OverlapAllow, s.largestJob().Tasks...)) })},
+		{op: model.OpRecordMissedTimes, name: "most", command: missedTimes, state: noJobs.then(func(s *scaledLab) {
+			s.put(spec("a", 0))
+			s.put(follower("b", "a"))
+			s.must(model.OpDeleteJob, DeleteJob{At: s.now, Job: key("b")})
+			s.put(follower("b", "a"))
+		})},
 		{op: model.OpDateSuccesses, name: "followers", repeat: true, command: undatedSuccesses, state: noJobs.then(func(s *scaledLab) {
 			s.put(overlapping())
 			s.putJobs(s.of(manyFollowers/10), func(_ int, job *model.JobSpec) { job.After, job.AfterWhen = []string{"a"}, model.AfterSameDay })
@@ -200,6 +206,14 @@ func runCases() []scaleCase {
 		})},
 		{op: model.OpContinueBacklog, name: "empty", state: waitingRuns, command: fixed(ContinueBacklog{At: later})}, // the other cases fill it
 	}
+}
+
+func missedTimes(s *scaledLab) any {
+	cmd := RecordMissedTimes{At: s.now, Job: key("b"), Version: 2, Upstream: "a", GapUntil: First(s.store.Read().FollowerGaps()).GapUntil, Closes: true}
+	for i := range model.Time(s.of(200)) {
+		cmd.Times = append(cmd.Times, MissedTime{Success: Success{RunID: "r", For: 1 + i, At: s.now}})
+	}
+	return cmd
 }
 
 func undatedSuccesses(s *scaledLab) any {

@@ -153,6 +153,7 @@ var dispatch = makeDispatch(
 	def(model.OpRunCommand, runCommandName, applyRunCommand),
 	def(model.OpSetNodeLabels, "set_node_labels", applySetNodeLabels),
 	def(model.OpDecideQueuedTime, "decide_queued_time", applyDecideQueuedTime),
+	def(model.OpRecordMissedTimes, "record_missed_times", applyRecordMissedTimes),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

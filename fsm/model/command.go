@@ -130,7 +130,8 @@ const (
 	OpRunCommand    Opcode = 410 // rota run -- COMMAND
 	OpSetNodeLabels Opcode = 411 // rota node label
 
-	OpDecideQueuedTime Opcode = 501 // the leader, for a time of a heal that has earlier work
+	OpDecideQueuedTime  Opcode = 501 // the leader, for a time of a heal that has earlier work
+	OpRecordMissedTimes Opcode = 520 // the leader, for the successes that have not reached a follower
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

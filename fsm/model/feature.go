@@ -487,4 +487,6 @@ const (
 	// FeaturePlannedRedo lets the leader plan the queued times that have earlier work, allows make_up, and fails a run that
 	// skips a task whose failure it was to make up. A later success covers a time only if the job declares that.
 	FeaturePlannedRedo Feature = 12
+	// FeatureFollowerGaps records the periods in which successes have not reached a follower.
+	FeatureFollowerGaps Feature = 12
 )

@@ -60,6 +60,8 @@ type Config struct {
 	Gossip func(node string) model.Gossip
 	// WithPastTime returns a view that includes the archived records for one time of a job. It may be nil.
 	WithPastTime func(v *fsm.View, job model.JobKey, t model.Time) *fsm.View
+	// ArchivedRuns returns the newest archived runs of a job that have ended since a time. It may be nil.
+	ArchivedRuns func(v *fsm.View, job model.JobKey, from model.Time, limit int) []*model.Run
 	// Load returns what a node said of its machine lately, if anything.
 	Load   func(node string) (model.NodeLoad, bool)
 	Logger *slog.Logger
@@ -132,6 +134,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 		l.fenceLostNodes,
 		l.updateNodeFaults,
 		l.assignSuccessDates,
+		l.closeFollowerGaps,
 		l.continueBacklog,
 		l.decideQueuedTimes,
 		l.expireWaits,

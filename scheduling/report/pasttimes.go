@@ -68,6 +68,14 @@ func (s *State) WithPastTime(job model.JobKey, t model.Time) *fsm.View {
 	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).state.View
 }
 
+// ArchivedSince returns the newest archived runs of a job that have ended since a time, at most limit+1.
+func (s *State) ArchivedSince(job model.JobKey, from model.Time, limit int) []*model.Run {
+	if s.archived() == nil {
+		return nil
+	}
+	return new(pastState).readRuns(s.archived(), []model.JobKey{job}, model.Range{From: from}, nil, limit)
+}
+
 func requestsLeftUntil(j *catalog.Job) model.Time {
 	return cmp.Or(j.Stats, &model.JobStats{}).BackfillsRemovedUntil
 }

@@ -118,6 +118,9 @@ func (a *Agent) runTerm(ctx context.Context, epoch uint64, isNew bool, replaced 
 		WithPastTime: func(v *fsm.View, job model.JobKey, t model.Time) *fsm.View {
 			return (&report.State{View: v, Now: a.clock.Now(), Archive: a.history.Archive}).WithPastTime(job, t)
 		},
+		ArchivedRuns: func(v *fsm.View, job model.JobKey, from model.Time, limit int) []*model.Run {
+			return (&report.State{View: v, Now: a.clock.Now(), Archive: a.history.Archive}).ArchivedSince(job, from, limit)
+		},
 	})
 	a.term.Store(leader)
 	defer a.term.Store(nil)

@@ -1,0 +1,60 @@
+package leader
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// TestAFollowerGetsAnOutcomeForEachTimeOfAGap interrupts a follower from noon of its first day until the fourth day, when only
+// the first of the two upstream jobs has succeeded.
+func TestAFollowerGetsAnOutcomeForEachTimeOfAGap(t *testing.T) {
+	for _, c := range []struct {
+		when  string
+		after []string
+		want  string
+	}{
+		{"", []string{"shop/a"}, "01T01 02T01:missed 03T01:missed 04T01:missed 05T01"},
+		{model.AfterSameDay, []string{"shop/a", "b"}, "01T03 02T03:missed 03T03:missed 04T03 05T03"},
+		{model.AfterAll, []string{"shop/a", "b"}, "01T03 02T03:missed 03T03:missed 04T03 05T03"},
+	} {
+		for _, gap := range []string{"unshared", "deleted"} {
+			t.Run(c.when+"/"+gap, func(t *testing.T) {
+				bubble(t, func(w *world) {
+					defer w.pipelines()()
+					l := w.leader()
+					defer w.lead(l.assignSuccessDates, l.closeFollowerGaps)()
+					a, follower := specOf("a", model.Schedule{Cron: "0 1 * * *"}), specOf("follower")
+					a.Namespace, a.SharedWith = "shop", []string{model.DefaultNamespace}
+					follower.After, follower.AfterWhen = c.after, c.when
+					w.put(a, specOf("b", model.Schedule{Cron: "0 3 * * *"}), follower)
+					w.after(12 * time.Hour)
+					if unshared := a; gap == "unshared" {
+						unshared.SharedWith = nil
+						w.put(unshared)
+					} else {
+						w.apply(model.OpDeleteJob, fsm.DeleteJob{At: w.now(), Job: follower.Key()})
+					}
+					w.after(2*day + 14*time.Hour)
+					if n := w.store.Read().Stats(follower.Key()).Fires; n != 1 {
+						t.Errorf("during the gap, the follower has %d times", n)
+					}
+					w.put(a, follower)
+					w.after(day + 10*time.Hour)
+
+					v, got := w.store.Read(), ""
+					for f := range v.Fires(follower.Key()) {
+						got += strings.TrimSuffix(fmt.Sprintf(" %s:%s", f.ScheduledAt.Time().Format("02T15"), fsm.UndoneAs(v, f, nil)), ":")
+					}
+					if got != " "+c.want || fsm.First(v.FollowerGaps()) != nil {
+						t.Errorf("the follower has the times%s, want %s", got, c.want)
+					}
+				})
+			})
+		}
+	}
+}
