@@ -59,7 +59,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 	}
 	next := restored.next
 	next.base, next.archiver = next.index.Load()-entry, s.archiver
-	next.archive(v.index, next.index.Load(), append(replacedRecords(v, st.base+entry, cmd.At), restored.records...))
+	next.archive(v.index, next.index.Load(), append(replacedRecords(v, next.view(), st.base+entry, cmd.At), restored.records...))
 	s.state.Store(next)
 	st.abandon()
 	return Result{Value: new(restored.result)}
@@ -114,8 +114,32 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	restored, err := buildRestored(v, index, cmd, actor, r)
 	if err == nil {
 		restored.result.Replaced = replaced
+		restored.countDropped()
 	}
 	return restored, err
+}
+
+// isDroppedBy reports whether an accepted run has not ended, and the state next that is restored at the given time lacks it. A
+// scheduled time that is still to come is decided again.
+func isDroppedBy(next *View, r *model.Run, at model.Time) bool {
+	return !r.State.Ended() && r.ScheduledAt <= at && next.Run(r.ID) == nil
+}
+
+// countDropped adds the work that only the replaced state knows to the result.
+func (s *restoration) countDropped() {
+	next := s.next.view()
+	for r := range s.own.AllRuns("") {
+		if isDroppedBy(next, r, s.cmd.At) {
+			s.result.Cancelled++
+		}
+	}
+	for key := range s.own.JobsWithQueuedBackfills() {
+		for b := range s.own.QueuedBackfills(key) {
+			if known := next.Backfill(key, b.Time); known == nil || known.RequestedAt != b.RequestedAt {
+				s.result.Unqueued++
+			}
+		}
+	}
 }
 
 // buildRestored is restoredState without the check that the cluster may be replaced.
@@ -131,6 +155,7 @@ func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	s.next.db.Compact()
 	s.next.finishLoading()
 	s.result.BackupHeader = b.Header
+	s.noteUndone(b.Header.CreatedAt)
 	next := max(index, b.Header.Index) + restoreGap
 	s.change = s.next.change(next)
 	s.change.actor, s.change.atomic = actor, true

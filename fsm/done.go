@@ -14,8 +14,8 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // Two rows describe a time: the ledger row that covers it, and the request that a person has made for it, if any.
 
 // UndoneAs returns the way in which the work of a time is undone by accident, such as [model.UndoneFailed]. It returns ""
-// if the work is done, under way or skipped on purpose, or if a restore has made that unknown. row is the ledger row that
-// covers the time, and b is the request for it. Both may be nil.
+// if the work is done, under way or skipped on purpose. A time that a restore has skipped or cancelled is undone, although
+// it may have run after the backup. row is the ledger row that covers the time, and b is the request for it. Both may be nil.
 func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
 	b = b.Counted()
 	if way := undoneByItself(v, row, b); way != "" && !v.isCovered(row, b) {
@@ -26,7 +26,7 @@ func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
 
 // undoneByItself is like UndoneAs, but ignores that a later run of an incremental job may have covered the time.
 func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
-	result := latestRunOf(row, b).Result
+	result, countsRestored := latestRunOf(row, b).Result, v.supports(model.FeatureRestoredUndone)
 	switch {
 	case v.isUnderWay(row, b) || result == model.RunSucceeded:
 		return ""
@@ -35,18 +35,24 @@ func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
 	case b != nil && b.Result == model.RunCancelled:
 		run := v.Run(b.RunID)
 		restored := b.EndedAt == 0 || run != nil && run.Failure.Is(model.CauseRestored)
-		if restored || b.Healed || row != nil && row.Result == model.RunSucceeded {
+		if restored && !countsRestored || b.Healed || row != nil && row.Result == model.RunSucceeded {
 			return ""
 		}
 		return model.UndoneCancelled
 	case row == nil:
 		return ""
-	case result == model.RunCancelled && row.Failure.IsCancelledOnRequest():
+	case result == model.RunCancelled && (row.Failure.IsCancelledOnRequest() || countsRestored && row.Failure.Is(model.CauseRestored)):
 		return model.UndoneCancelled
-	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row):
+	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row), countsRestored && row.MayHaveRun() && !v.wasPausedFor(row):
 		return model.UndoneMissed
 	}
 	return ""
+}
+
+// wasPausedFor reports whether a job was already paused at the first scheduled time of a row.
+func (v *View) wasPausedFor(row *model.Fire) bool {
+	job := v.Job(row.JobKey())
+	return job != nil && row.Upstream == nil && job.PausedAt <= row.ScheduledAt && job.SkippedByPause(row.ScheduledAt)
 }
 
 // isUnderWay reports whether a run for a time is queued or active, given its row and its request. Both may be nil.

@@ -29,8 +29,15 @@ func countPastRun(c *change, r *model.Run) {
 		return
 	}
 	row, old := cmp.Or(c.Fire(key, t), c.FireCovering(key, t)), c.Backfill(key, t)
-	if c.isUnderWay(row, old) || LatestRun(row, old).EndedAt >= r.EndedAt {
+	latest := LatestRun(row, old)
+	continues := c.wasEndedByRestore(row, latest) && r.EndedAt >= cmp.Or(c.Settings().Losses, &model.HistoryLosses{}).RestoredFrom
+	if c.isUnderWay(row, old) || latest.EndedAt >= r.EndedAt && !continues {
 		return
+	}
+	if continues && row != nil && row.EndedAt > r.EndedAt { // r tells what happened after the backup, so the row must not hide it
+		row = new(*row)
+		row.EndedAt = row.StartedAt
+		c.putFire(row)
 	}
 	b := &model.Backfill{
 		Namespace: key.Namespace, Job: key.Name, Time: t, Trigger: r.Trigger, Jitter: r.Jitter, Moved: r.Moved, By: r.StartedBy, RequestedAt: r.CreatedAt,
@@ -44,4 +51,12 @@ func countPastRun(c *change, r *model.Run) {
 		stats.Backfills++
 		c.putStats(stats)
 	}
+}
+
+// wasEndedByRestore reports whether the latest run of a time was active in a backup. row may be nil.
+func (v *View) wasEndedByRestore(row *model.Fire, latest model.RunForTime) bool {
+	if run := v.Run(latest.RunID); run != nil {
+		return run.EndedAt == latest.EndedAt && run.Failure.Is(model.CauseRestored)
+	}
+	return row != nil && row.EndedAt == latest.EndedAt && row.Failure.Is(model.CauseRestored)
 }

@@ -180,7 +180,7 @@ func TestARestoreKeepsTheHeldTimesOfAFollower(t *testing.T) {
 	old := newFollowerLab(t, "", 0)
 	old.pause("b", true)
 	old.upstreamSucceeds(2)
-	for catchUp, want := range map[bool]string{false: "skipped", true: "succeeded"} {
+	for catchUp, want := range map[bool]string{false: model.UndoneMissed, true: "succeeded"} {
 		l := &followerLab{lab: labWithNodes(t)}
 		l.now = old.now + minute
 		l.mustRestore(old.backedUp(), model.RestoreOptions{CatchUp: catchUp})

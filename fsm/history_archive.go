@@ -107,8 +107,8 @@ func recordOf(v *View, r *model.Run) Record {
 }
 
 // replacedRecords returns the runs and outcomes of a state that the entry with the given index replaces by a backup. A
-// run that has started but not ended counts as cancelled at the time of the restore.
-func replacedRecords(v *View, index uint64, at model.Time) (records []Record) {
+// run that has not ended counts as cancelled at the time of the restore. next is the restored state.
+func replacedRecords(v, next *View, index uint64, at model.Time) (records []Record) {
 	if v.Settings().Archive == nil {
 		return nil
 	}
@@ -123,7 +123,7 @@ func replacedRecords(v *View, index uint64, at model.Time) (records []Record) {
 		}
 	}
 	for r := range v.AllRuns("") {
-		if !v.historyOf(r.JobKey()).IsArchived() || !r.State.Ended() && r.StartedAt == 0 {
+		if !v.historyOf(r.JobKey()).IsArchived() || !r.State.Ended() && r.StartedAt == 0 && !(v.supports(model.FeatureRestoredUndone) && isDroppedBy(next, r, at)) {
 			continue
 		}
 		record := recordOf(v, r)

@@ -142,8 +142,10 @@ func TestARestoreArchivesWhatItReplaces(t *testing.T) {
 		t.Fatal("a restore without force has replaced a job")
 	}
 	r.wantRuns()
-	l.mustRestore(backup, model.RestoreOptions{Force: true})
-	r.wantRuns("r1 succeeded 1/1", "r2 failed 1/1")
+	if result := l.mustRestore(backup, model.RestoreOptions{Force: true}); result.Cancelled != 1 {
+		t.Errorf("the restore has cancelled %d runs, want 1", result.Cancelled)
+	}
+	r.wantRuns("never-started cancelled 1/1", "r1 succeeded 1/1", "r2 failed 1/1")
 	l.succeed("a", "r3", false)
 	if r.last.Last != l.store.Index() || len(l.view().Settings().Archive.Ancestors) != 0 {
 		t.Errorf("the archive has the log up to %d of %d: %+v", r.last.Last, l.store.Index(), l.view().Settings().Archive)

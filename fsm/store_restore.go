@@ -76,6 +76,9 @@ func (s *restoration) adapt(obj any) {
 			s.undecided = append(s.undecided, row)
 		}
 	case *model.Run:
+		if !row.State.Ended() {
+			s.noteUndone(row.FireTime())
+		}
 		if w := row.Workspace; w != nil { // the directory may have changed or gone since
 			w.Node = ""
 		}
@@ -92,6 +95,12 @@ func (s *restoration) adapt(obj any) {
 		}
 	case *Follow:
 		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since
+			if s.own.supports(model.FeatureFollowerGaps) {
+				for _, dropped := range append(row.Days, Success{At: row.At, For: row.For}) {
+					row.extendGap(dropped.At)
+					s.noteUndone(dropped.For)
+				}
+			}
 			row.RunID, row.At, row.For, row.Days = "", 0, 0, nil
 		}
 	case *model.Watch: // events since the backup may have had their runs
@@ -108,9 +117,16 @@ func (s *restoration) adapt(obj any) {
 	}
 }
 
+// noteUndone records in the result that the work of a time may not be done. t may be 0.
+func (s *restoration) noteUndone(t model.Time) {
+	s.result.UndoneFrom = model.Earliest(s.result.UndoneFrom, t)
+}
+
 // unqueue cancels a request that was queued in the backup, because its time may have run since.
 func (s *restoration) unqueue(b *model.Backfill) {
 	b.Queued = false
+	s.result.Unqueued++
+	s.noteUndone(b.Time)
 	if !s.own.supports(model.FeatureResumingHeals) {
 		b.Result = model.RunCancelled
 		if s.own.supports(model.FeatureHealUndone) {

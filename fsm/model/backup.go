@@ -46,6 +46,13 @@ type RestoreResult struct {
 	ArchiveIncomplete bool `json:"archive_incomplete,omitempty"`
 	// Ended is the number of runs that were active in the backup, and that the restore ended.
 	Ended int `json:"ended_runs"`
+	// Cancelled is the number of runs that the cluster had accepted after the backup, and that had not ended. They are in
+	// the archive as cancelled runs.
+	Cancelled int `json:"cancelled_runs,omitempty"`
+	// Unqueued is the number of times that heal or backfill had queued in the backup or in the cluster. They do not start.
+	Unqueued int `json:"unqueued_times,omitempty"`
+	// UndoneFrom is the earliest time whose work the restore may have left undone.
+	UndoneFrom Time `json:"undone_from,omitzero"`
 	// Dropped is the number of notifications that were pending in the backup, and that the restore dropped.
 	Dropped int `json:"dropped_notifications"`
 	// Replaced is the number of jobs that the cluster had before the restore.

@@ -52,7 +52,7 @@ func (c Class) Result() RunState { return partAt(classResults[:], c) }
 func (c Class) IsMishap() bool {
 	if c.Outcome() == OutcomeSkipped {
 		kind := SkipKindOf(c.Reason())
-		return kind.Owed && !kind.Intended
+		return kind.Owed && !kind.Intended || kind.Reason == ReasonRestored
 	}
 	return c.Result() == RunFailed || c.Result() == RunCancelled
 }

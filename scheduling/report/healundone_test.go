@@ -31,7 +31,7 @@ func TestMakingUpTakesOnlyAccidents(t *testing.T) {
 	w.run("a", model.AttemptFailed, 1)
 	w.skip("a", model.ReasonMissed, 3)
 	w.skip("a", model.ReasonPaused, 1)
-	w.skip("a", model.ReasonRestored, 1)
+	w.skip("a", model.ReasonBlackout, 1)
 	w.run("a", model.AttemptSucceeded, 1)
 	plan, listed := w.toMakeUp(t, "")
 	same(t, "all", listed, []string{"a 1 failed", "a 2 missed", "a 3 missed", "a 4 missed"})

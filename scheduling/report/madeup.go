@@ -12,7 +12,7 @@ func (s *State) withMakeUp(row *model.Fire) *model.Fire {
 	f := *row
 	if f.Until != 0 {
 		if f.Healed < f.Times() {
-			f.Undone = undone.WayOfRow(s.View, row)
+			f.Undone = shownWay(row, undone.WayOfRow(s.View, row))
 		}
 		return &f
 	}
@@ -24,11 +24,19 @@ func (s *State) withMakeUp(row *model.Fire) *model.Fire {
 	if b != nil && s.RunActive(b.RunID) {
 		latest = b.Run()
 	}
-	f.Undone, f.HealedBy, f.HealResult = undone.WayOf(s.View, row, b), "", ""
+	f.Undone, f.HealedBy, f.HealResult = shownWay(row, undone.WayOf(s.View, row, b)), "", ""
 	if latest.RunID != f.RunID && (f.Result != model.RunSucceeded || f.Undone != "") {
 		f.HealedBy, f.HealResult = latest.RunID, latest.Result
 	}
 	return &f
+}
+
+// shownWay does not call a row missed if a restore has skipped it, because only the archive can tell whether its times have run.
+func shownWay(row *model.Fire, way string) string {
+	if row.MayHaveRun() && way == model.UndoneMissed {
+		return ""
+	}
+	return way
 }
 
 // isMadeUp reports whether other runs have done the work of all times of a row that was skipped or has not succeeded.

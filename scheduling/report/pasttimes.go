@@ -47,14 +47,16 @@ func (s *State) withPastTimes(q catalog.FireQuery, limit int) *pastState {
 	})
 	runs = append(runs, p.readRuns(s.archived(), forgetful, model.Range{From: q.From}, requestTriggers, limit)...)
 	if losses := s.losses(); losses.RestoredAt != 0 && losses.RestoredAt >= q.From {
+		if j := s.namedJob(q.Jobs); j != nil { // a time without a record may have run after the backup too
+			affected[j.Key] = true
+		}
 		for f := range s.Catalog().Fires(q) {
 			affected[f.Row().JobKey()] = true
 		}
 		for b := range s.otherRequests(q.Jobs, q.Range) {
 			affected[b.JobKey()] = true
 		}
-		ended := model.Range{From: max(q.From, losses.RestoredFrom), To: losses.RestoredAt + 1}
-		runs = append(runs, p.readRuns(s.archived().WithReplaced(), slices.Collect(maps.Keys(affected)), ended, nil, limit)...)
+		runs = append(runs, p.readReplacedRuns(slices.Collect(maps.Keys(affected)), q.From, limit)...)
 	}
 	if len(rows)+len(runs) > 0 {
 		p.state = s.withView(fsm.WithPastTimes(s.View, rows, runs))
@@ -68,12 +70,31 @@ func (s *State) WithPastTime(job model.JobKey, t model.Time) *fsm.View {
 	return s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(job), Range: model.Range{From: t, To: t + 1}}, maxRecords).state.View
 }
 
+// WithReplacedRuns returns a disposable view in which the runs of a job that a restore has replaced count for their times, from
+// the given time on. It also returns the number of those runs, of which it reads at most limit+1.
+func (s *State) WithReplacedRuns(job model.JobKey, from model.Time, limit int) (*fsm.View, int) {
+	if s.archived() == nil || s.losses().RestoredAt < max(from, 1) {
+		return s.View, 0
+	}
+	runs := (&pastState{state: s}).readReplacedRuns([]model.JobKey{job}, from, limit)
+	if len(runs) == 0 {
+		return s.View, 0
+	}
+	return fsm.WithPastTimes(s.View, nil, runs), len(runs)
+}
+
 // ArchivedSince returns the newest archived runs of a job that have ended since a time, at most limit+1.
 func (s *State) ArchivedSince(job model.JobKey, from model.Time, limit int) []*model.Run {
 	if s.archived() == nil {
 		return nil
 	}
 	return new(pastState).readRuns(s.archived(), []model.JobKey{job}, model.Range{From: from}, nil, limit)
+}
+
+// readReplacedRuns is readRuns for the runs that have ended between a backup and its restore, and not before from.
+func (p *pastState) readReplacedRuns(jobs []model.JobKey, from model.Time, limit int) []*model.Run {
+	losses := p.state.losses()
+	return p.readRuns(p.state.archived().WithReplaced(), jobs, model.Range{From: max(from, losses.RestoredFrom), To: losses.RestoredAt + 1}, nil, limit)
 }
 
 func requestsLeftUntil(j *catalog.Job) model.Time {
@@ -117,15 +138,22 @@ func (p *pastState) verdictFor(t undoneTime) *model.Fire {
 }
 
 // whyUnknown explains why rota cannot tell whether a time has been done since its last record. It returns "" if it can.
+// A restore hides the outcome of every earlier time that has no later run, whether the time had failed, or was skipped, queued,
+// active or without a record in the backup. Only the archive of the cluster that went on after the backup can tell.
 func (p *pastState) whyUnknown(t undoneTime) string {
 	j := p.state.Catalog().Job(t.job)
 	latest := fsm.LatestRun(t.row, t.request)
-	if p.state.restoredAt(j, model.Range{From: t.Time}) > latest.EndedAt || t.row.MayHaveRun() && latest.RunID == "" {
+	restored := p.state.restoredAt(j, model.Range{From: t.Time})
+	if restored != 0 && restored >= latest.EndedAt || t.row.MayHaveRun() && latest.RunID == "" {
 		if _, cached := p.knowsRestore[t.job]; !cached {
 			p.knowsRestore[t.job] = p.state.archiveHasReplacedRuns(selectorOf(t.job))
 		}
 		if !p.knowsRestore[t.job] {
 			return p.state.text("it may have run between a backup and its restore, and the archive lacks that period")
+		}
+		// Memory may have an earlier state of the same run, which must not be resumed.
+		if p.isArchived(t.request) && latest.EndedAt >= p.state.losses().RestoredFrom && latest.Result != model.RunSucceeded && !latest.NoWork {
+			return p.state.text("a part of run %s may have succeeded, and only the archive has its result", latest.RunID)
 		}
 	}
 	if t.Archived == nil || requestsLeftUntil(j) < t.Time {

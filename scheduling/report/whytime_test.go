@@ -33,7 +33,7 @@ func TestTimesThatARestoreSkippedMayHaveRun(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.skip("a", model.ReasonRestored, 2)
 	for _, at := range []string{"", (midnight + hour).Seconds()} {
-		w.why("a", at, "may have run for .*so it may have run before the restore.*needs your decision.*rota heal a --reason restored .* --keep")
+		w.why("a", at, "may have run for .*so it may have run before the restore.*needs your decision.*rota heal a --(undone|reason restored) .* --keep")
 	}
 	for again, want := range map[bool][]int{false: {0, 2}, true: {2, 0}} {
 		plan, err := w.state().ToHeal(MakeUpRequest{Again: again}, []string{model.ReasonRestored})

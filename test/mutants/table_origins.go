@@ -40,7 +40,7 @@ var originMutants = []mutant{
 	{
 		name: "cancelled-time-forgotten", promise: "a failure stays reported until its work is done.",
 		breaks: "nothing names or repeats the time of a cancelled run",
-		edits:  []edit{{"fsm/done.go", "&& row.Failure.IsCancelledOnRequest(", "&& !row.Failure.IsCancelledOnRequest("}},
+		edits:  []edit{{"fsm/done.go", "&& (row.Failure.IsCancelledOnRequest(", "&& (!row.Failure.IsCancelledOnRequest("}},
 		test:   "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{

@@ -51,7 +51,7 @@ func TestBackupCommands(t *testing.T) {
 				t.Errorf("%d bytes came, %v", len(body), err)
 			}
 			answer(200, model.RestoreResult{
-				Jobs: 4, Runs: 9, Ended: 1, Resumed: []model.JobKey{{Namespace: "web", Name: "a"}}, ResumedTotal: 3,
+				Unqueued: 2, Jobs: 4, Runs: 9, Ended: 1, Resumed: []model.JobKey{{Namespace: "web", Name: "a"}}, ResumedTotal: 3,
 				KeptPauses: []model.Pause{{PauseScope: model.PauseScope{Namespace: "db"}}},
 			})(w, r)
 		},
@@ -79,8 +79,8 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup restore -", stdin: backup, says: "cancelled 1 run that"},
 		{args: "backup restore " + file, says: "includes them: web/a and 2 more"},
 		{args: "backup restore " + file, says: "rota resume --namespace db\nRestored 4 jobs"},
-		{args: "backup restore " + file, says: "had queued are cancelled. To list the work that is not done: rota heal --undone"},
-		{args: "backup restore --no-history " + file, says: "had queued are dropped", asked: "no_history=true"},
+		{args: "backup restore " + file, says: "To list the work that may not be done: rota heal --namespace '*' --undone --from"},
+		{args: "backup restore --no-history " + file, says: "request them again with rota backfill", asked: "no_history=true"},
 		{args: "backup restore " + file + ".half", code: 2, says: "truncated"},
 	} {
 		asked, broken = "", tt.broken

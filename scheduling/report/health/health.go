@@ -34,6 +34,8 @@ type Health struct {
 	Peers  []Peer
 	// Waiting returns what a shard waits for.
 	Waiting func(*model.Shard) string
+	// WithReplacedRuns is the method of report.State with that name, for View. It may be nil.
+	WithReplacedRuns func(job model.JobKey, from model.Time, limit int) (*fsm.View, int)
 	// CalendarWarning returns what a calendar lacks; "" if nothing.
 	CalendarWarning func(*model.WorkCalendar, time.Time) string
 

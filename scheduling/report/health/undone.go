@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
@@ -18,6 +19,9 @@ const (
 	maxUndoneRows    = 100
 	maxAllUndoneRows = 500
 )
+
+// maxReplacedRuns bounds the archived runs that checkUndone reads after a restore.
+const maxReplacedRuns = 5000
 
 // undoneInNamespace holds the undone times of a namespace, and the number of rows that were read for them.
 type undoneInNamespace struct {
@@ -37,10 +41,16 @@ func (h *Health) checkUndone() api.Finding {
 		job := h.View.Job(key)
 		return job != nil && !job.Deleting
 	}
-	for f := range h.View.Catalog().Mishaps(h.Jobs, h.Now.Add(-model.Day), wanted) {
+	from := h.Now.Add(-model.Day)
+	viewOf := h.viewsSince(from)
+	for f := range h.View.Catalog().Mishaps(h.Jobs, from, wanted) {
 		u := cmp.Or(byNamespace[f.Namespace], &undoneInNamespace{})
 		byNamespace[f.Namespace] = u
-		undone.AddRow(&u.Undone, h.View, f)
+		if v := viewOf(f.JobKey()); v != nil {
+			undone.AddRow(&u.Undone, v, v.Fire(f.JobKey(), f.ScheduledAt))
+		} else {
+			u.Partial = true
+		}
 		u.rows++
 		rows++
 	}
@@ -56,6 +66,24 @@ func (h *Health) checkUndone() api.Finding {
 		f.Text += h.text(" (further namespaces: %d)", len(found)-1)
 	}
 	return f
+}
+
+// viewsSince returns a function that gives the view in which a heal would judge a job's times, so that work which was done between
+// a backup and its restore counts. That function returns nil if there are too many such runs to read.
+func (h *Health) viewsSince(from model.Time) func(model.JobKey) *fsm.View {
+	views, room := map[model.JobKey]*fsm.View{}, maxReplacedRuns
+	return func(job model.JobKey) *fsm.View {
+		if h.WithReplacedRuns == nil {
+			return h.View
+		}
+		if _, known := views[job]; !known && room >= 0 {
+			v, read := h.WithReplacedRuns(job, from, room)
+			if room -= read; room >= 0 {
+				views[job] = v
+			}
+		}
+		return views[job]
+	}
 }
 
 func (h *Health) describeUndone(namespace string, u *model.Undone) api.Problem {

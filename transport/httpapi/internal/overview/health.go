@@ -22,6 +22,7 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 	}
 	caller := auth.CallerOf(r)
 	a.Lookup.Gather(r.Context(), caller.View, &h)
+	h.WithReplacedRuns = a.Lookup.State(h.View).WithReplacedRuns
 	respond.SetIndex(w, h.View.Index())
 	body, err := respond.EncodeJSON(h.Check())
 	if err != nil {

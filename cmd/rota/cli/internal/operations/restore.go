@@ -29,11 +29,12 @@ the archive of a running cluster from one of its backups, and changes nothing el
 Runs that were active when the backup was made end as cancelled, and pending notifications are
 not sent. Scheduled times since the backup are skipped with the reason "restored", because
 they may have run. With --catch-up, each job's misfire policy decides instead. Times that
-backfill or heal had queued are cancelled. "rota heal --undone --since TIME" lists them.
+backfill or heal had queued are cancelled. "rota heal --undone --since TIME" lists all these times.
 
 The restore is refused if the cluster has jobs. --force replaces those jobs, and moves their
-runs to the archive. Drain the cluster's nodes first, so that nothing is running on them. Both
-the refusal and the result name the jobs that are paused or deleted now and would run again.`
+runs to the archive, where those that had not ended are cancelled. Drain the cluster's nodes
+first, so that nothing is running on them. Both the refusal and the result name the jobs that are
+paused or deleted now and would run again.`
 
 func backupRestoreCommand(a *app.App) *cobra.Command {
 	var opt model.RestoreOptions
@@ -60,12 +61,7 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 				return a.Say(cmd, r, "Added %s to the archive of the leader, from which any other servers fetch them.", render.Count(r.ArchivedRuns, "run"))
 			}
 			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", render.Count(r.Jobs, "job"), render.Count(r.Runs+r.ArchivedRuns, "run"), a.FormatTime(r.CreatedAt))
-			if r.Ended > 0 {
-				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", render.Count(r.Ended, "run"))
-			}
-			if r.Jobs > 0 {
-				text += " " + queuedTimesNote(opt)
-			}
+			text += undoneNote(&r, opt)
 			if r.RestoredTokens > 0 {
 				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))
 			}
@@ -135,14 +131,25 @@ func pausesNote(r *model.RestoreResult) (text string) {
 	return text
 }
 
-// queuedTimesNote explains what a restore has done to the queues of backfill and heal. The response does not say
-// whether the backup had any queued times.
-func queuedTimesNote(opt model.RestoreOptions) string {
-	if opt.NoHistory {
-		return "Any times that backfill or heal had queued are dropped. First check whether they ran after the backup was made, " +
-			"then request them again with rota backfill JOB --again --from TIME --to TIME."
+// undoneNote describes the work that a restore has stopped, and names the command that lists what is not done.
+func undoneNote(r *model.RestoreResult, opt model.RestoreOptions) (text string) {
+	if r.Ended > 0 {
+		text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", render.Count(r.Ended, "run"))
 	}
-	return "Any times that backfill or heal had queued are cancelled. To list the work that is not done: rota heal --undone --since TIME."
+	if r.Cancelled > 0 {
+		text += fmt.Sprintf(" It has cancelled and archived %s that this cluster had accepted after the backup: see rota runs --state cancelled.", render.Count(r.Cancelled, "run"))
+	}
+	if r.Unqueued > 0 {
+		text += fmt.Sprintf(" It has removed %s from the queues of backfill and heal.", render.Count(r.Unqueued, "time"))
+	}
+	switch {
+	case r.Jobs == 0:
+		return text
+	case opt.NoHistory && r.Unqueued > 0:
+		text += " First check whether they ran after the backup was made, then request them again with rota backfill JOB --again --from TIME --to TIME."
+	}
+	from := model.Earliest(r.UndoneFrom, r.CreatedAt) // a server of the previous release does not report it
+	return text + " To list the work that may not be done: " + (&model.Undone{From: from}).Command("--namespace '*'") + "."
 }
 
 // madeByCluster reports whether a backup is known to come from the cluster that the client talks to.

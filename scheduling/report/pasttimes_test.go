@@ -1,0 +1,57 @@
+package report
+
+import (
+	"bytes"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
+)
+
+func TestTimesWhoseOutcomeARestoreHides(t *testing.T) {
+	for _, hasArchive := range []bool{false, true} {
+		w, job := newArchivingWorld(t, model.History{}), fsmtest.Key("a")
+		report := func(kind fsm.ReportKind, outcome string) {
+			w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
+				AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: kind, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: outcome},
+			}}})
+		}
+		// In the backup, one time is missed, one is active, and one is queued.
+		w.skip("a", model.ReasonMissed, 1)
+		w.skip("a", "", 1)
+		report(fsm.ReportStarted, "")
+		w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job, Paused: true})
+		queued := fsm.BackfillJob{Job: job, Times: []fsm.BackfillTime{{Time: midnight - hour}}}
+		w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{queued}})
+		var backup bytes.Buffer
+		if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+			t.Fatal(err)
+		}
+		w.now += hour / 60
+		report(fsm.ReportEnded, model.AttemptSucceeded)
+		w.now += hour
+		w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+		w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+		w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job})
+		w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now + 1, Job: job, Paused: true}) // as if the operator checks the jobs first
+		w.skip("a", model.ReasonRestored, 1)
+		w.now += hour
+		if run := fsm.First(w.Store.Read().ActiveRuns(job)); run != nil {
+			t.Fatalf("run %s has started by itself", run.ID)
+		}
+
+		s, want := w.world.state(), []int{0, 4}
+		if hasArchive { // it knows that only the active time has succeeded
+			s, want = w.state(), []int{3, 0}
+		}
+		plan, err := s.ToMakeUp(MakeUpRequest{Range: model.Range{From: 1}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		same(t, "the times that are taken and left out", []int{len(plan.Jobs[0].Times), plan.Undecided}, want)
+		v, _ := s.WithReplacedRuns(job, 1, 10)
+		same(t, "the times that health counts", undone.OfJob(v, job, 1, s.Now, 0).Count(), want[0]+want[1])
+	}
+}
