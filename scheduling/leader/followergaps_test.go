@@ -58,3 +58,18 @@ func TestAFollowerGetsAnOutcomeForEachTimeOfAGap(t *testing.T) {
 		}
 	}
 }
+
+func TestAFollowerWaitsForItsPreviousDayAcrossDaylightSavingTime(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		load, balance := specOf("load", model.Schedule{Cron: "30 2 25-27 3 *", Timezone: "Europe/Berlin"}), specOf("balance")
+		balance.After, balance.Timezone = []string{"load"}, "Europe/Berlin"
+		balance.Tasks[0] = model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "balance", Time: "2000-03-25T03:00:00+01:00"}, Timeout: model.Duration(day)}
+		w.put(load, balance)
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: balance.Key(), Time: model.At(time.Date(2000, 3, 26, 1, 0, 0, 0, time.UTC))})
+		w.after(time.Minute)
+		if got := w.store.Read().Shard("r", "main", 0).Wait.Time.Seconds(); got != "2000-03-25T01:30:00Z" {
+			t.Errorf("the run waits for %s, want 02:30 in Berlin", got)
+		}
+	})
+}

@@ -116,7 +116,10 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 	case model.WaitRun:
 		var table cronspec.Timetable
 		if other := v.UpstreamVersion(run.Namespace, in.task.Other.Job); other != nil {
-			table, _ = compiled.get(other.Spec()) // the firing loop reports an error
+			for _, spec := range awaited.WithUpstreams(other.Spec(), awaited.Stored(v)) {
+				blocks, _ := compiled.get(spec) // the firing loop reports an error
+				table = append(table, blocks...)
+			}
 		}
 		d.Time, err = awaited.Time(in.task, in.Evaluator, in.scope, table)
 	default:

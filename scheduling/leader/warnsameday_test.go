@@ -57,3 +57,16 @@ func TestDayOfARunIsTakenBeforeJitter(t *testing.T) {
 		t.Error("the follower has no run for 1 January")
 	})
 }
+
+func TestWarningOfDaysThatArePairedWronglyAcrossNamespaces(t *testing.T) {
+	bubble(t, func(w *world) {
+		source, rates, follower := specOf("source", model.Schedule{Cron: "30 23 * * *"}), specOf("rates"), specOf("report")
+		source.Namespace, rates.Namespace, rates.After, rates.SharedWith = "shop", "shop", []string{"source"}, []string{model.DefaultNamespace}
+		follower.After, follower.AfterWhen, follower.AfterTimezone = []string{"shop/rates", "orders"}, model.AfterSameDay, "Europe/London"
+		w.put(source, rates, specOf("orders", model.Schedule{Cron: "30 0 * * *", Timezone: "Europe/London"}))
+		got := strings.Join(warningsOf(w.store.Read(), []model.PutJob{{Spec: follower}}, nil), "\n")
+		if !strings.Contains(got, "same_day takes days") || strings.Contains(got, "source") {
+			t.Errorf("want a warning that does not name the unshared job, got %q", got)
+		}
+	})
+}

@@ -9,13 +9,14 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 // Time returns the run.time of the run that a task waits for. inputs evaluates the task in scope, and table is the
-// timetable of the awaited job.
+// timetable of the awaited job and of the jobs that it follows; see [WithUpstreams].
 func Time(task *model.Task, inputs *expr.Evaluator, scope expr.Scope, table cronspec.Timetable) (model.Time, error) {
 	if task.Other.Time == "" {
 		return scope.Run.RunTime(), nil
@@ -51,6 +52,37 @@ func undoClockShift(awaited model.Time, own time.Time, table cronspec.Timetable)
 		}
 	}
 	return awaited
+}
+
+// maxUpstreams bounds the result of WithUpstreams.
+const maxUpstreams = 100
+
+// WithUpstreams returns a job, followed by the jobs that it follows directly or indirectly. Their schedules give the job its
+// times. find returns the job that a name in after means in a namespace, or nil.
+func WithUpstreams(job *model.JobSpec, find func(namespace, name string) *model.JobSpec) []*model.JobSpec {
+	jobs, seen := []*model.JobSpec{job}, map[model.JobKey]bool{job.Key(): true}
+	for i := 0; i < len(jobs); i++ {
+		for _, name := range jobs[i].After {
+			key := model.KeyIn(jobs[i].Namespace, name)
+			if seen[key] || len(jobs) > maxUpstreams {
+				continue
+			}
+			if upstream := find(jobs[i].Namespace, name); upstream != nil {
+				jobs, seen[key] = append(jobs, upstream), true
+			}
+		}
+	}
+	return jobs
+}
+
+// Stored returns the function for [WithUpstreams] that finds the jobs in a view, including those that the view hides.
+func Stored(v *fsm.View) func(namespace, name string) *model.JobSpec {
+	return func(namespace, name string) *model.JobSpec {
+		if version := v.UpstreamVersion(namespace, name); version != nil {
+			return version.Spec()
+		}
+		return nil
+	}
 }
 
 // BeforeStart reports whether t precedes the not_before of all schedules of a job. A wait for it succeeds without a run.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/awaited"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
@@ -16,35 +17,40 @@ const maxUpstreamJobs = 100
 
 // upstreamTime is a run.time of an upstream job, in the zone of its schedule.
 type upstreamTime struct {
-	job string
+	job model.JobKey
+	// name is how the follower may refer to the job.
+	name string
 	time.Time
+}
+
+// upstream returns the job that a name in after means in a namespace after the edit, or nil.
+func (s *state) upstream(namespace, name string) *model.JobSpec {
+	spec, edited := s.specs[model.KeyIn(namespace, name)]
+	if !edited {
+		spec = awaited.Stored(s.before)(namespace, name)
+	}
+	if !spec.Admits(namespace) {
+		return nil
+	}
+	return spec
 }
 
 // timesBehind returns sample times of the jobs that a job follows, directly or through other followers. It returns none if
 // all of them are in the given zone.
 func (s *state) timesBehind(follower *model.JobSpec, zone string) (found []upstreamTime) {
-	var specs []*model.JobSpec
-	names := slices.Clone(follower.After)
-	for i := 0; i < min(len(names), maxUpstreamJobs); i++ {
-		spec := s.spec(model.JobKey{Namespace: follower.Namespace, Name: names[i]})
-		if spec == nil {
-			continue
-		}
-		specs = append(specs, spec)
-		for _, name := range spec.After {
-			if len(names) < maxUpstreamJobs && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
+	specs := awaited.WithUpstreams(follower, s.upstream)[1:]
 	elsewhere := func(schedule model.Schedule) bool { return cmp.Or(schedule.Timezone, "UTC") != zone }
 	if !slices.ContainsFunc(specs, func(spec *model.JobSpec) bool { return slices.ContainsFunc(spec.Schedules, elsewhere) }) {
 		return nil
 	}
 	for _, spec := range specs {
+		name := spec.Key().NameIn(follower.Namespace)
+		if !spec.Admits(follower.Namespace) { // its times are those of a shared job, but its name is not shared
+			name = "(another namespace)"
+		}
 		for block := range slices.Chunk(cronspec.Of(spec), 1) {
 			for _, due := range sampleTimes(block, nil, s.At) {
-				found = append(found, upstreamTime{spec.Name, due.Time.Add(-due.Jitter()).Time().In(due.Block.Zone())})
+				found = append(found, upstreamTime{spec.Key(), name, due.Time.Add(-due.Jitter()).Time().In(due.Block.Zone())})
 			}
 		}
 	}
@@ -89,7 +95,7 @@ func mismatchIn(zoneName string, times []upstreamTime) string {
 		return []string{"the day before", "its own day", "the day after"}[1+cmp.Compare(t.In(zone).Format(time.DateOnly), t.Format(time.DateOnly))]
 	}
 	text := func(t upstreamTime) string {
-		return fmt.Sprintf("%s %s of job %s falls on %s", t.Format("15:04"), t.Location(), t.job, dayOf(t))
+		return fmt.Sprintf("%s %s of job %s falls on %s", t.Format("15:04"), t.Location(), t.name, dayOf(t))
 	}
 	first := dayOf(times[0])
 	if i := slices.IndexFunc(times, func(t upstreamTime) bool { return dayOf(t) != first }); i >= 0 {
