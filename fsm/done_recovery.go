@@ -10,10 +10,11 @@ import (
 
 // This file decides what a successful run does to the failures and missed times of its job.
 
-// These bound the tasks and the partial runs that a trouble remembers.
+// These bound the tasks, the partial runs and the unfinished work on nodes that a trouble remembers.
 const (
 	maxFailedTasks = 16
 	maxFailedParts = 32
+	maxUnfinished  = 256
 )
 
 // recovery is the effect of a successful run on one trouble.
@@ -30,7 +31,7 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 	switch {
 	case r.Recency() < t.FailedFor || !t.Group.Includes(r.Params) || t.Group.ID == "" && !endsStall(stats, r):
 		return recovery{}
-	case r.IsPartial() && !v.repeatsPartialRun(t, r):
+	case r.IsPartial() && !v.repeatsPartialRun(t, r) && (len(t.Unfinished) == 0 || len(v.unfinishedAfter(t, r)) > 0):
 		return recovery{}
 	}
 	left := &model.Trouble{Group: t.Group, UndoneFrom: t.UndoneFrom}
@@ -48,7 +49,7 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 	}
 	if !closesFailure(t, r, failedFor) {
 		left.FailedInRow, left.FailingSince, left.RunID, left.Parts = t.FailedInRow, t.FailingSince, t.RunID, t.Parts
-		left.FailedFor, left.Tasks = failedFor, tasks
+		left.FailedFor, left.Tasks, left.Unfinished = failedFor, tasks, t.Unfinished
 	}
 	return recovery{left: left, doubt: doubt}
 }
@@ -116,7 +117,9 @@ func (v *View) handlesFailure(r *model.Run, task string) bool {
 // forgetRepairedTasks returns t without the tasks or the part that a run has shown to work, although it does not end the failure.
 func (v *View) forgetRepairedTasks(t *model.Trouble, r *model.Run) *model.Trouble {
 	if r.IsPartial() {
-		return forgetRepairedPart(t, r)
+		left := *forgetRepairedPart(t, r)
+		left.Unfinished = v.unfinishedAfter(t, r)
+		return &left
 	}
 	if len(t.Tasks) == 0 || !t.Group.Includes(r.Params) {
 		return t
@@ -138,6 +141,7 @@ func (v *View) noteFailedTasks(t *model.Trouble, r *model.Run) {
 		t.Parts = withFailedPart(t.Parts, r)
 	}
 	t.Tasks = slices.Clone(v.forgetRepairedTasks(t, r).Tasks)
+	v.noteUnfinished(t, r)
 	for rt := range v.Tasks(r.ID) {
 		timedOut := r.TimedOut && rt.State == model.TaskCancelled && rt.StartedAt != 0
 		if rt.State != model.TaskFailed && !timedOut || v.handlesFailure(r, rt.Name) {
@@ -149,6 +153,61 @@ func (v *View) noteFailedTasks(t *model.Trouble, r *model.Run) {
 		} else if len(t.Tasks) < maxFailedTasks {
 			t.Tasks = append(t.Tasks, model.FailedTask{Name: rt.Name, For: failedFor})
 		}
+	}
+}
+
+// workOnNodes lists the per_node tasks of an ended run and of the runs that it has called, with a digest for each node.
+type workOnNodes struct {
+	succeeded, unfinished []string
+	// incomplete is set if there is further unfinished work whose nodes are not known.
+	incomplete bool
+}
+
+func (w *workOnNodes) add(v *View, r *model.Run) {
+	version, params := v.Version(r.JobKey(), r.Version), model.ParamsDigest(r.Params)
+	for rt := range v.Tasks(r.ID) {
+		failed := rt.State.Failed() && !v.handlesFailure(r, rt.Name)
+		if child := v.Run(rt.Child); child != nil && len(rt.Nodes) == 0 {
+			w.add(v, child)
+		} else if failed && len(rt.Nodes) == 0 {
+			w.incomplete = w.incomplete || version == nil || version.Task(rt.Name).Shards.ForEachNode() || version.Task(rt.Name).CallsJob()
+		}
+		for i, node := range rt.Nodes {
+			sum := sha256.Sum256(model.Marshal([]any{params, r.Job, rt.Name, v.NodeName(node)}))
+			if s := v.Shard(r.ID, rt.Name, i); s != nil && s.State == model.ShardSucceeded {
+				w.succeeded = append(w.succeeded, string(sum[:8]))
+			} else if failed && (s == nil || s.State != model.ShardSkipped) {
+				w.unfinished = append(w.unfinished, string(sum[:8]))
+			}
+		}
+	}
+}
+
+// unfinishedAfter returns the unfinished work of a trouble that an ended run has not done.
+func (v *View) unfinishedAfter(t *model.Trouble, r *model.Run) []string {
+	if len(t.Unfinished) == 0 || r.Recency() < min(t.FailedFor, t.FailingSince) {
+		return t.Unfinished
+	}
+	var work workOnNodes
+	work.add(v, r)
+	return slices.DeleteFunc(slices.Clone(t.Unfinished), func(digest string) bool { return slices.Contains(work.succeeded, digest) })
+}
+
+// noteUnfinished adds the work that a failed run has left on its nodes to a copy of a trouble that does not count the run yet.
+func (v *View) noteUnfinished(t *model.Trouble, r *model.Run) {
+	if !v.supports(model.FeatureNodeRecovery) {
+		return
+	}
+	var work workOnNodes
+	work.add(v, r)
+	known := !work.incomplete && len(work.unfinished) > 0
+	if r.IsPartial() && t.FailedInRow > 0 {
+		known = known && len(t.Unfinished) > 0
+		work.unfinished = append(work.unfinished, v.unfinishedAfter(t, r)...)
+	}
+	slices.Sort(work.unfinished)
+	if t.Unfinished = slices.Compact(work.unfinished); !known || len(t.Unfinished) > maxUnfinished {
+		t.Unfinished = nil
 	}
 }
 

@@ -267,7 +267,7 @@ var youngerFields = map[reflect.Type][]string{
 	},
 	reflect.TypeFor[RetryRun]():      {"Basis", "Loads"},
 	reflect.TypeFor[model.Trigger](): {"Secret"},
-	reflect.TypeFor[model.Trouble](): {"Tasks", "Parts"},
+	reflect.TypeFor[model.Trouble](): {"Tasks", "Parts", "Unfinished"},
 
 	reflect.TypeFor[model.BackfillParams](): {"Side"},
 

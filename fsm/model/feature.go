@@ -492,4 +492,6 @@ const (
 	FeatureRestoredUndone Feature = 12
 	// FeatureFollowerGaps records the periods in which successes have not reached a follower.
 	FeatureFollowerGaps Feature = 12
+	// FeatureNodeRecovery ends a failure when its unfinished work has succeeded on each node.
+	FeatureNodeRecovery Feature = 12
 )

@@ -25,6 +25,9 @@ type Trouble struct {
 	Tasks []FailedTask `codec:"t,omitempty"`
 	// Parts is set if only partial runs have failed; see [Run.IsPartial]. The failure ends when each part has succeeded.
 	Parts []FailedPart `codec:"pa,omitempty"`
+	// Unfinished has a digest of each per_node task and node on which the failed runs have left work, so that runs on only
+	// those nodes can end the failure. It is empty if that work is not known.
+	Unfinished []string `codec:"un,omitempty"`
 }
 
 // FailedTask is a task that must succeed for a failure to recover.

@@ -46,7 +46,7 @@ var teamMutants = []mutant{
 	{
 		name: "other-host-recovers", breaks: "a success on one host ends the failure on another.",
 		promise: "a failure stays reported until its work is done.",
-		edits:   []edit{{"fsm/done_recovery.go", `case r.IsPartial() && !v.repeatsPartialRun(t, r):`, `case r.Side && !v.repeatsPartialRun(t, r):`}},
+		edits:   []edit{{"fsm/done_recovery.go", `case r.IsPartial() && !v.repeatsPartialRun(t, r)`, `case r.Side && !v.repeatsPartialRun(t, r)`}},
 		test:    "^TestASuccessOnOtherNodesEndsNoFailure$", in: "./fsm",
 	},
 	{
