@@ -154,5 +154,5 @@ func hasSharedWorkspace(r *model.Run) bool { return r.Workspace != nil && r.Work
 func (v *View) sharesWorkspace(run *model.Run, task string, called *model.JobSpec) bool {
 	caller := v.Spec(run)
 	user, _ := called.WorkspaceUser()
-	return caller.SharesWorkspaceWith(called) && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
+	return caller.SharesWorkspaceWith(called) && run.Workspace.InUse() && v.ownsWorkspace(user, run.Workspace) && caller.UsesWorkspace(caller.Task(task))
 }

@@ -250,7 +250,7 @@ var movedFields = map[reflect.Type]map[string]string{
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive", "Approvers", "ExcludeStarter"},
-	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
+	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows", "JobUser"},
 	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
 	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},
 	reflect.TypeFor[model.Fire]():          {"Prior", "NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
@@ -305,7 +305,7 @@ var youngerFields = map[reflect.Type][]string{
 
 	reflect.TypeFor[RetryRunWithOptions]():     {"MarkDone", "MarkUnstarted"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
-	reflect.TypeFor[model.WorkerDescription](): {"Crashed", "StopAfterGrows"},
+	reflect.TypeFor[model.WorkerDescription](): {"Crashed", "StopAfterGrows", "JobUser"},
 	reflect.TypeFor[RevokeLeases]():            {"At"},
 	reflect.TypeFor[SilentNode]():              {"Stopped", "Wait"},
 	reflect.TypeFor[model.Revocation]():        {"Since", "Wait"},

@@ -54,6 +54,9 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	n.Revoked = nil
 	n.StopAfterGrows = n.StopAfterGrows && c.supports(model.FeatureGrowingStopAfter)
+	if !c.supports(model.FeatureJobUsers) || len(n.JobUser) > model.MaxNameLength {
+		n.JobUser = ""
+	}
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
 		if old.Status != model.NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew

@@ -30,6 +30,7 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 	n := model.Node{
 		ID: cmd.ID, Name: d.Name, Incarnation: d.Incarnation, Worker: true, Capacity: d.Capacity, OS: d.OS, Arch: d.Arch,
 		Version: d.Version, Format: d.Format, Limits: d.Limits, Isolation: d.Isolation, Podman: d.Podman, StopAfterGrows: d.StopAfterGrows,
+		JobUser: d.JobUser,
 	}
 	var enrollment model.Enrollment
 	var checkedToken string

@@ -218,7 +218,7 @@ func (v *View) planSteps(p *retryPlan) {
 			skip = skip || skipped[d] && t.BlockedBy(model.TaskSkipped)
 		}
 		was := cmp.Or(before[t.Name], t)
-		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))
+		step.changed = was != t && !bytes.Equal(contentOfTask(v.withUserOf(t, was, p.run)), contentOfTask(t))
 		step.action, step.reason = p.actionFor(&step, was, rt, from[t.Name])
 		if why := outdated[t.Name]; why != "" && t.IsApproval() && step.hangs == 0 && !from[t.Name] {
 			step.action, step.reason, renewed[t.Name] = model.RetryRepeats, why, true
@@ -232,6 +232,17 @@ func (v *View) planSteps(p *retryPlan) {
 		marks[t.Name] = step.action == model.RetryMarks
 		p.steps = append(p.steps, step)
 	}
+}
+
+// withUserOf returns was, the old definition of t, with the user of t if that is the default user on all nodes of a run.
+func (v *View) withUserOf(t, was *model.Task, run *model.Run) *model.Task {
+	hasOtherDefault := func(name string) bool { n := v.NodeByName(name); return n == nil || n.JobUser != t.User }
+	if was.User != "" || t.User == "" || len(run.Nodes) == 0 || slices.ContainsFunc(run.Nodes, hasOtherDefault) {
+		return was
+	}
+	named := *was
+	named.User = t.User
+	return &named
 }
 
 func setOfNames(names []string) map[string]bool {

@@ -57,7 +57,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		}
 	}
 	r := *run
-	if why := whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
+	if why := c.whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
 		if spec.Workspace {
 			return nil, model.Reason("cannot_update").Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
 				model.ErrConflict, run.ID, cmd.Version, why)

@@ -140,13 +140,19 @@ func (v *View) whyWorkspaceIsAway(run *model.Run) string {
 	return ""
 }
 
+// ownsWorkspace reports whether a workspace belongs to a user, who may be the default user of its node.
+func (v *View) ownsWorkspace(user string, w *model.Workspace) bool {
+	n := v.Node(w.Node)
+	return user == w.User || w.User == "" && n != nil && user == n.JobUser
+}
+
 // whyNotSameWorkspace returns why a new version must not use the workspace of a run; "" if it may.
-func whyNotSameWorkspace(run *model.Run, old, now *model.JobSpec) string {
+func (v *View) whyNotSameWorkspace(run *model.Run, old, now *model.JobSpec) string {
 	user, used := now.WorkspaceUser()
 	if run.Workspace == nil || old == now {
 		return ""
 	}
-	if used && user != run.Workspace.User { // the other checks apply anyway, because a later version may use it again
+	if used && !v.ownsWorkspace(user, run.Workspace) { // the other checks apply anyway, because a later version may use it again
 		return "its workspace belongs to another user than the tasks of that version"
 	}
 	if _, gained := now.GainedUser(old); gained {
@@ -167,7 +173,7 @@ func (v *View) planWorkspace(p *retryPlan) {
 		}
 		return
 	}
-	if p.newWorkspace = whyNotSameWorkspace(p.run, p.old.Spec(), p.now.Spec()); p.newWorkspace == "" {
+	if p.newWorkspace = v.whyNotSameWorkspace(p.run, p.old.Spec(), p.now.Spec()); p.newWorkspace == "" {
 		p.newWorkspace = v.whyWorkspaceIsAway(p.run)
 	}
 }
@@ -207,7 +213,7 @@ func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	}
 	spec, needed := p.now.Spec(), p.usesWorkspace()
 	switch {
-	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is unavailable but valid, and a later retry may need it
+	case !needed && v.whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is unavailable but valid, and a later retry may need it
 		p.newWorkspace = ""
 	case needed && len(p.from) == 0:
 		return v.errWorkspace(p.run, p.newWorkspace, spec)

@@ -232,3 +232,20 @@ func TestNoNodeFitsAUsedWorkspaceFromBeforeARestore(t *testing.T) {
 		}
 	}
 }
+
+func TestNamingTheDefaultUserChangesNothingForARetry(t *testing.T) {
+	for user, same := range map[string]bool{"rota": true, "other": false} {
+		job := spec("j", 0, process("fetch"), process("load", "fetch"))
+		job.Workspace = true
+		l := pipelineLab(t, job)
+		l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 100, JobUser: "rota"}})
+		l.exit("r", "fetch", "n1", 0)
+		l.exit("r", "load", "n1", 1)
+		job.Tasks[0].User, job.Tasks[1].User = user, user
+		version := l.put(job).Version
+		plan, err := l.view().PlanRetry(&RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: version})
+		if (err == nil) != same || same && plan.Tasks[0].Changed {
+			t.Errorf("user %s: the plan is %+v, %v", user, plan, err)
+		}
+	}
+}

@@ -494,4 +494,6 @@ const (
 	FeatureFollowerGaps Feature = 12
 	// FeatureNodeRecovery ends a failure when its unfinished work has succeeded on each node.
 	FeatureNodeRecovery Feature = 12
+	// FeatureJobUsers records the user of the tasks that name none for each node.
+	FeatureJobUsers Feature = 12
 )

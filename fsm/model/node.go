@@ -44,6 +44,8 @@ type Node struct {
 	// StopAfterGrows is true if tasks on the node continue without contact for as long as they have been running. It is
 	// omitted if the node's agent or supervisor is too old for that, in which case the default stop_after is 30s.
 	StopAfterGrows bool `codec:"sg,omitempty" json:"stop_after_grows,omitempty"`
+	// JobUser is the user of the tasks that name none. It is omitted if it is not known.
+	JobUser string `codec:"ju,omitempty" json:"job_user,omitempty"`
 	// Key identifies the keys in the node's key file. Several keys are joined by plus signs, with the key in use first.
 	// It is omitted if the node has no key file.
 	Key string `codec:"ky,omitempty" json:"key,omitempty"`

@@ -115,6 +115,7 @@ type WorkerDescription struct {
 	Limits    string `codec:"li,omitempty" json:"limits,omitempty"`
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
 	Podman    bool   `codec:"pm,omitempty" json:"podman,omitempty"`
+	JobUser   string `codec:"ju,omitempty" json:"job_user,omitempty"`
 	// StopAfterGrows has the same meaning as in Node.
 	StopAfterGrows bool `codec:"sg,omitempty" json:"stop_after_grows,omitempty"`
 	// Crashed is true if the previous agent of the node ended without an orderly stop.

@@ -54,7 +54,7 @@ func (a *Agent) open(ctx context.Context) error {
 	clock.Restore()
 	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
-	a.self.Podman, a.self.StopAfterGrows = a.seams.Podman, true
+	a.self.Podman, a.self.StopAfterGrows, a.self.JobUser = a.seams.Podman, true, a.cfg.DefaultUser()
 	if a.hold, err = logformat.OpenHold(a.cfg.DataDir, a.seams.Format, a.store, a.logger); err != nil {
 		return fmt.Errorf("%w: %w", config.ErrBadConfig, err)
 	}

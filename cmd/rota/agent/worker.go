@@ -142,7 +142,7 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 		Worker: model.WorkerDescription{
 			Name: w.self.Name, Incarnation: w.self.Incarnation, Host: host, Capacity: w.self.Capacity, OS: w.self.OS, Arch: w.self.Arch,
 			Version: w.self.Version, Format: w.seams.Format, Limits: w.seams.Limits, Isolation: w.seams.Isolation, Podman: w.seams.Podman,
-			StopAfterGrows: true, Crashed: datadir.Crashed(w.cfg.DataDir),
+			StopAfterGrows: true, JobUser: w.cfg.DefaultUser(), Crashed: datadir.Crashed(w.cfg.DataDir),
 		},
 	})
 	return nil

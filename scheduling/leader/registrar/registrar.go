@@ -49,7 +49,11 @@ func New(store *fsm.Store, now func() model.Time, logger *slog.Logger, propose P
 // See queues a registration if the node's description differs from its row. It does not block. crashed is true if
 // the node's previous agent ended without an orderly stop.
 func (r *Registrar) See(n model.Node, crashed bool) {
-	if known := r.store.Read().Node(n.ID); known != nil && sameNode(known, &n) {
+	v := r.store.Read()
+	if !v.Settings().Supports(model.FeatureJobUsers) {
+		n.JobUser = "" // Apply would drop it, so the node would never match its row
+	}
+	if known := v.Node(n.ID); known != nil && sameNode(known, &n) {
 		return
 	}
 	r.mu.Lock()
@@ -70,7 +74,7 @@ func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
 		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman && a.StopAfterGrows == b.StopAfterGrows &&
-		a.Worker == b.Worker && a.NoJobs == b.NoJobs && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
+		a.Worker == b.Worker && a.NoJobs == b.NoJobs && a.Key == b.Key && a.JobUser == b.JobUser && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
 }
 
 // Run registers until ctx ends. It proposes different nodes concurrently, so that they share log entries.

@@ -12,6 +12,7 @@ import (
 	"net/netip"
 	"os"
 	"os/exec"
+	"os/user"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -232,6 +233,18 @@ func (c *Config) CheckFenceCommand() error {
 	}
 	_, err := exec.LookPath(c.Fence.Command[0])
 	return err
+}
+
+// DefaultUser returns the user of the tasks that name none, or "" if it is unknown or too long for the node's record.
+func (c *Config) DefaultUser() string {
+	name := c.JobUser
+	if self, err := user.Current(); name == "" && err == nil {
+		name = self.Username
+	}
+	if len(name) > model.MaxNameLength {
+		return ""
+	}
+	return name
 }
 
 // CheckJobUser returns an error if job_user is set and tasks cannot run as that user.
