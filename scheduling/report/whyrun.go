@@ -214,10 +214,15 @@ func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 	return nil
 }
 
-// blocker follows a cause to the run that was in the way.
+// blocker follows a cause to the run that was in the way. It suggests stopping that run only if there is a sign that it hangs.
 func (e *explanation) blocker(cause *model.Cause) {
-	if r, _ := e.followCause(cause); r != nil && !r.State.Ended() && !r.Cancelling && !cause.Is(model.CauseReplaced) {
+	r, chain := e.followCause(cause)
+	switch {
+	case r == nil || r.State.Ended() || r.Cancelling || cause.Is(model.CauseReplaced):
+	case chain.slow(r) != nil || chain.job.Stats != nil && chain.job.Stats.Stall.Is(model.CauseStalled):
 		e.suggest("To stop that run: rota cancel %s", r.ID)
+	default: // for example, that run waits for an approval or is idle
+		e.suggestion = cmp.Or(e.suggestion, chain.suggestion)
 	}
 }
 

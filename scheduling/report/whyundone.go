@@ -157,7 +157,7 @@ func (e *explanation) failedWaits(times []api.UndoneTime) {
 		if cause == nil || u.RunID == e.answer.RunID || u.LeftOut != "" {
 			continue
 		}
-		if t := e.job.Version.Task(cause.Task); t != nil && t.DriverKind().WaitsFor == model.WaitRun {
+		if t := e.job.Version.Task(cause.Task); t != nil && t.DriverKind().WaitsFor == model.WaitRun && !e.state.isWaitRepaired(t, u.RunID) {
 			e.lineWithCause(e.text("Before %s can be made up", u.Time.Seconds()), cause)
 		}
 	}
