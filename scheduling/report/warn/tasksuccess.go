@@ -43,7 +43,7 @@ func (w *warnings) ofIncrementalLoads(s *state) {
 	}
 }
 
-// ofReaders reports the tasks of a changed job that are new and so start without a value, or whose nodes share one.
+// ofReaders reports the tasks of a changed job that are new and so start without a value.
 func (w *warnings) ofReaders(s *state, spec *model.JobSpec) {
 	if !s.changes(spec.Key()) {
 		return
@@ -52,10 +52,6 @@ func (w *warnings) ofReaders(s *state, spec *model.JobSpec) {
 	for _, t := range model.LoadsOf(spec, model.IsTaskLastSuccess).Readers {
 		if name := strings.TrimSuffix(t.Name, model.ListSuffix); old != nil && old.Task(name) == nil {
 			w.addf("job %s, task %q: the task is new, so run.task_last_success will be empty in its first run", spec.Key(), name)
-		}
-		if t.Shards.ForEachNode() && !t.Shards.Divides() {
-			w.addf("job %s, task %q: all nodes share run.task_last_success, so a node that was on standby or joins later misses data: "+
-				"read it in a job that this task calls for each node, with params = { host = node.name }", spec.Key(), t.Name)
 		}
 	}
 }

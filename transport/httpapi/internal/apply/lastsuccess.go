@@ -63,6 +63,12 @@ func readsSuccess(spec *model.JobSpec) bool {
 // sharingProblem describes who would share a last success of a job, and the fix. It returns "" if nobody would.
 func sharingProblem(spec *model.JobSpec, calls []model.Link) string {
 	const format = "%s would share one %s, so the success of one would make another miss data: %s"
+	for _, t := range model.LoadsOf(spec, model.IsSuccessReference).Readers {
+		if t.Shards.ForEachNode() && !t.Shards.Divides() {
+			return fmt.Sprintf(format, fmt.Sprintf("the nodes of task %q", t.Name), "last success",
+				`move the work to a job that reads run.task_last_success, and call it from a per_node task with driver = "job" and params = { host = node.name }`)
+		}
+	}
 	if spec.ReadsLastSuccess() {
 		if sharers := sharersOfLastSuccess(spec, calls); sharers != "" {
 			return fmt.Sprintf(format, sharers, "run.last_success", "use run.task_last_success, which is kept for each set of params")
@@ -119,11 +125,6 @@ func sharersOfLastSuccess(spec *model.JobSpec, calls []model.Link) string {
 		given = append(given, shown)
 	}
 	loads := model.LoadsOf(spec, model.IsLastSuccess)
-	for _, t := range loads.Readers {
-		if t.Shards.ForEachNode() && !t.Shards.Divides() {
-			return fmt.Sprintf("the nodes of task %q, unless it calls a job with params = { host = node.name },", t.Name)
-		}
-	}
 	// In a job that starts in another way, a run to which a person gives other params is a side run.
 	onlyByHand := len(given)+len(spec.After)+len(spec.Triggers) == 0
 	steps := loads.Steps(loads.Readers, nil)
