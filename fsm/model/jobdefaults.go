@@ -43,10 +43,15 @@ var triggerOverlapDefault = appliedDefault{
 
 // queuesByDefault reports whether the job's triggers need a queue. A call must not be lost or overtaken. Two runs must not
 // load the same files, which several nodes may see, but a path trigger also waits under the policy of a schedule or a
-// repeat trigger.
+// repeat trigger. The runs of a follower must not overwrite each other, but one that waits for its own runs orders them itself.
 func (s *JobSpec) queuesByDefault() bool {
 	watchesPath := slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerPath })
-	return s.CallTrigger() != nil || watchesPath && len(s.Schedules) == 0 && s.Overlap() == OverlapAllow
+	follows := len(s.After) > 0 && !slices.ContainsFunc(s.Tasks, s.waitsForOwnRun)
+	return s.CallTrigger() != nil || (watchesPath || follows) && len(s.Schedules) == 0 && s.Overlap() == OverlapAllow
+}
+
+func (s *JobSpec) waitsForOwnRun(t Task) bool {
+	return t.Other != nil && KeyIn(s.Namespace, t.Other.Job) == s.Key()
 }
 
 // FromEpoch is the value of [Schedule.From] for an interval that counts elapsed time from 1970 in UTC, whatever its time

@@ -88,6 +88,7 @@ func TestPutJobFile(t *testing.T) {
 //rota:norace
 func TestPutJobsRefuses(t *testing.T) {
 	w := newWorld(t)
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 	json := []string{"Content-Type", "application/json; charset=utf-8"}
 	var large []string
 	for i := range 9 {

@@ -34,7 +34,7 @@ func jobAttributes() []*Entry {
 		attr("expected_duration", Duration, `"30m"`, "A run that takes longer causes an alert.").elsewhere("sla"),
 		attr("late_after", Duration, `"5m"`, "A run that has not started after this time causes an alert.").byDefault(`"1m"`),
 		attr("overlap", String, `"forbid"`, "What happens when a run begins while another run of the job is active.").
-			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger, and otherwise "allow"`).
+			byDefault(`"queue" with a call trigger, "forbid" with a schedule or a repeat trigger, "queue" with a path trigger or after, and otherwise "allow"`).
 			elsewhere(overlapNames).seePage(overlapPage),
 		attr("overlap_by", List, `["customer"]`, "The overlap policy applies only among runs with the same values of these parameters.").names("param").seePage(overlapPage),
 		attr("shared_with", List, `["billing"]`, "The other namespaces whose jobs may follow this job or wait for it."),
