@@ -59,6 +59,7 @@ var mixerSteps = []mixerStep{
 	{"update", 1, func(m *mixer) {
 		m.apply(model.OpUpdateRun, UpdateRun{m.now, m.anyRun().ID, m.view().Job(key("j")).Version})
 	}},
+	{"update waiting runs", 2, func(m *mixer) { m.apply(model.OpUpdateWaitingRuns, waitingUpdates(m.view(), m.now)) }},
 	{"retry", 2, func(m *mixer) {
 		run := m.anyRun()
 		m.apply(model.OpRetryRun, RetryRun{At: m.now, ID: run.ID, Number: run.Retries + 1})

@@ -26,6 +26,8 @@ type Follow struct {
 	At model.Time `codec:"at,omitempty" json:"at,omitzero"`
 	// For is the WorkTime of that run. It requires FeatureFollowerTimes.
 	For model.Time `codec:"f,omitempty" json:"-"`
+	// Nodes is as in [Success].
+	Nodes *model.NodeSelection `codec:"no,omitempty" json:"-"`
 	// Days takes the place of RunID for a follower of the same day: the successes that no run has followed yet.
 	Days []Success `codec:"d,omitempty" json:"-"`
 	// GapFrom and GapUntil span the ends of the successes that may not have reached the follower; see [RecordMissedTimes].
@@ -107,6 +109,9 @@ func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
 // noteSuccess notes a success for one follower, and starts it if it waited only for this success. past is set for a
 // run of heal or backfill.
 func noteSuccess(c *change, f *Follow, s Success, past bool) {
+	if model.IsForeign(f.Upstream) {
+		s.Nodes = nil
+	}
 	noted := *f
 	if c.supports(model.FeatureFollowerTimes) {
 		noted = *makeRoomForSuccess(c, f, s, past)
@@ -114,7 +119,7 @@ func noteSuccess(c *change, f *Follow, s Success, past bool) {
 	if c.followsByDay(f.JobKey()) {
 		noted.addSuccess(s)
 	} else {
-		noted.RunID = s.RunID
+		noted.RunID, noted.Nodes = s.RunID, s.Nodes
 		if c.supports(model.FeatureDeferredFollowers) {
 			noted.At = s.At
 		}
@@ -168,10 +173,12 @@ func startAfter(c *change, key model.JobKey, upstream Success, past bool, at mod
 	}
 	for _, f := range successes {
 		fresh := *f
-		fresh.RunID, fresh.At, fresh.For = "", 0, 0
+		fresh.RunID, fresh.At, fresh.For, fresh.Nodes = "", 0, 0, nil
 		c.putFollow(&fresh)
+		upstream.Nodes = cmp.Or(upstream.Nodes, f.Nodes)
 	}
-	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: cmp.Or(c.workTimeOf(latest), upstream.For)}, past, at) {
+	upstream.RunID, upstream.For = latest, cmp.Or(c.workTimeOf(latest), upstream.For)
+	if job.Shadow || startFollower(c, job, spec, &upstream, past, at) {
 		return
 	}
 	for _, f := range successes {
@@ -228,10 +235,15 @@ func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 // did: the overlap policy may forbid it for now. The run for a success of heal or backfill, for which past is set,
 // waits for its turn instead.
 func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, past bool, at model.Time) bool {
+	run := c.newFollowerRun(job, spec, upstream, at)
+	if upstream.Nodes != nil {
+		run.Selection, run.InheritsNodes = &model.RunSelection{NodeSelection: *upstream.Nodes}, true
+	} else if overflows(c, run, spec) && queueAsMakeUp(c, run, spec) {
+		return true
+	}
 	if job.Paused && c.activeRunCount(job.Key()) >= MaxQueuedRuns {
 		return false
 	}
-	run := c.newFollowerRun(job, spec, upstream, at)
 	run.FollowsMakeUp = past && c.supports(model.FeatureFollowerTimes)
 	if before := c.Run(upstream.RunID); before != nil {
 		c.setStarter(run, JobAsStarter(before.JobKey().NameIn(job.Namespace)))
@@ -255,6 +267,11 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 		cancelUnstarted(c, c.Run(run.ID), model.ReasonOverlap, at)
 		return true
 	}
+	if len(run.Condition) > 0 && run.Overlap == model.OverlapQueue && c.supports(model.FeatureWaitingRuns) {
+		run.Condition = conditionAheadOf(c, run, func(other *model.Run) bool {
+			return other.Trigger == model.TriggerAfter && other.Overlap == model.OverlapQueue && other.WorkTime() > run.WorkTime()
+		})
+	}
 	createRun(c, run, spec, model.AttemptRef{})
 	return true
 }
@@ -276,9 +293,9 @@ func noteAgain(c *change, run *model.Run, at model.Time) {
 		case noted.RunID != "" || !slices.Contains(had.After, name):
 			continue
 		case now.AfterWhen == model.AfterSameDay:
-			noted.addSuccess(Success{RunID: run.UpstreamRunID, For: run.WorkTime(), At: at, Day: run.UpstreamDay})
+			noted.addSuccess(Success{RunID: run.UpstreamRunID, For: run.WorkTime(), At: at, Day: run.UpstreamDay, Nodes: run.Selection.Chosen()})
 		default:
-			noted.RunID, noted.At, noted.For = run.UpstreamRunID, at, run.FollowedAt
+			noted.RunID, noted.At, noted.For, noted.Nodes = run.UpstreamRunID, at, run.FollowedAt, run.Selection.Chosen()
 		}
 		c.putFollow(&noted)
 	}

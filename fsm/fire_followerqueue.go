@@ -23,6 +23,8 @@ type QueuedSuccess struct {
 	// For is the run's WorkTime. Past is the result of isForPastTime.
 	For  model.Time `codec:"f"`
 	Past bool       `codec:"p,omitempty"`
+	// Nodes is set if the run was limited to some nodes. It requires FeatureWaitingRuns.
+	Nodes *model.NodeSelection `codec:"no,omitempty"`
 }
 
 // followersFrom yields the followers of a job, beginning with the given name.
@@ -37,6 +39,9 @@ func (v *View) followersFrom(upstream model.JobKey, first string) iter.Seq[*Foll
 // that are still in the backlog, so that every follower gets them in order.
 func startFollowers(c *change, run *model.Run, at model.Time) {
 	success := &QueuedSuccess{RunID: run.ID, For: run.WorkTime(), Past: c.isForPastTime(run)}
+	if c.supports(model.FeatureWaitingRuns) {
+		success.Nodes = run.Selection.Chosen()
+	}
 	item := &BacklogItem{Kind: backlogSuccess, Job: run.JobKey(), Index: c.index, Success: success}
 	queue := slices.Collect(scan[BacklogItem](&c.View, tableBacklog, indexID, backlogKey(item.Kind, item.Job, "")))
 	if len(queue) == 0 {
@@ -61,7 +66,7 @@ func (v *View) isForPastTime(r *model.Run) bool {
 // passSuccess notes a success for each follower that it has not reached, and starts the followers that waited only for
 // this success. If it yields, the item keeps its place in the backlog.
 func passSuccess(c *change, item *BacklogItem, at model.Time) {
-	success := Success{RunID: item.Success.RunID, For: item.Success.For, At: at}
+	success := Success{RunID: item.Success.RunID, For: item.Success.For, At: at, Nodes: item.Success.Nodes}
 	for f := range c.followersFrom(item.Job, item.Next) {
 		if c.yieldAt(item, f.nameAtUpstream()) {
 			return

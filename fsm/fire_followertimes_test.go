@@ -66,13 +66,16 @@ func TestAPauseHoldsARunForEachTimeOfAFollower(t *testing.T) {
 		l := newFollowerLab(t, overlap, 0)
 		l.pause("b", true)
 		l.upstreamSucceeds(MaxQueuedRuns + 2)
-		l.wantLedger(append(slices.Repeat([]string{"waiting"}, MaxQueuedRuns), model.UndoneMissed)...)
-		if got := l.view().Stats(key("b")).MissedAt; got != l.times[MaxQueuedRuns] {
-			t.Errorf("overlap %q: the job has missed %s, want the first time beyond the limit", overlap, got)
+		l.wantLedger(append(slices.Repeat([]string{"waiting"}, MaxQueuedRuns), model.OutcomeSkipped, model.OutcomeSkipped)...)
+		if got := l.view().Stats(key("b")).MissedAt; got != l.times[MaxQueuedRuns+1] {
+			t.Errorf("overlap %q: the job has missed %s, want the last time beyond the limit", overlap, got)
 		}
 		l.pause("b", false)
 		l.drain(false)
-		l.wantLedger(append(slices.Repeat([]string{"succeeded"}, MaxQueuedRuns), model.UndoneMissed, "succeeded")...)
+		l.wantLedger(append(slices.Repeat([]string{"succeeded"}, MaxQueuedRuns), model.OutcomeSkipped, model.OutcomeSkipped)...)
+		if got := l.view().Stats(key("b")).MissedAt; got != 0 {
+			t.Errorf("overlap %q: the job still misses %s after the make-ups", overlap, got)
+		}
 	}
 }
 

@@ -70,10 +70,16 @@ func condition(c *change, run *model.Run) []string {
 	if !run.OverlapPolicy().Exclusive {
 		return nil
 	}
+	return conditionAheadOf(c, run, func(other *model.Run) bool { return other.NotBefore > run.NotBefore })
+}
+
+// conditionAheadOf returns the rivals that a new run waits for. It puts those for which isLater is true behind the run
+// instead, unless a node has them.
+func conditionAheadOf(c *change, run *model.Run, isLater func(*model.Run) bool) []string {
 	var ids []string
 	var later []*model.Run
 	for other := range c.rivalsOf(run) {
-		if c.supports(model.FeatureQueueInTimeOrder) && other.NotBefore > run.NotBefore && c.waitsUnplaced(other) {
+		if c.supports(model.FeatureQueueInTimeOrder) && isLater(other) && c.waitsUnplaced(other) {
 			later = append(later, other)
 		} else {
 			ids = append(ids, other.ID)

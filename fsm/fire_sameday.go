@@ -17,6 +17,8 @@ type Success struct {
 	At  model.Time `codec:"at"`
 	// Day is that of For in the follower's zone, as 2026-03-01. Apply knows no zones: it is empty until the leader has set it.
 	Day string `codec:"d,omitempty"`
+	// Nodes is set if the run was limited to some nodes, and is of the follower's namespace.
+	Nodes *model.NodeSelection `codec:"no,omitempty"`
 }
 
 // maxDays bounds the successes that are kept of one upstream job: a backfill of a year fits.

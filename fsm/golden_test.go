@@ -100,6 +100,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpPauseHandover: func() any { return new(PauseHandover) },
 	model.OpAbortRun:      func() any { return new(CancelRun) },
 
+	model.OpUpdateWaitingRuns: func() any { return new(UpdateWaitingRuns) },
+
 	model.OpContinueBacklog: func() any { return new(ContinueBacklog) },
 
 	model.OpPutQuota:     func() any { return new(PutQuota) },
@@ -257,7 +259,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"Owed", "Selection", "RequestedBy", "Command", "Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp", "OtherFailures", "OmittedFailures",
+		"Owed", "Selection", "RequestedBy", "Command", "Side", "Idle", "Healing", "FollowsMakeUp", "WaitsForMakeUp", "KeepsVersion", "InheritsNodes", "OtherParams", "OtherFailures", "OmittedFailures",
 		"FollowedAt", "InheritedZone", "OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "SkippedLoad", "SuccessUnknown", "Again", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait", "ErrorLine",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason", "AdHoc"},
@@ -301,7 +303,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Alert]():        {"For", "HeldBy", "Unannounced", "Unsent", "NotifiedAt"},
 	reflect.TypeFor[model.ReceiverSpec](): {"Except", "AllNamespaces", "RepeatInterval", "Language", "Timezone"},
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
-	reflect.TypeFor[Follow]():             {"Days", "For", "GapFrom", "GapUntil"},
+	reflect.TypeFor[Follow]():             {"Days", "For", "GapFrom", "GapUntil", "Nodes"},
+	reflect.TypeFor[Success]():            {"Nodes"},
+	reflect.TypeFor[QueuedSuccess]():      {"Nodes"},
 
 	reflect.TypeFor[RetryRunWithOptions]():     {"MarkDone", "MarkUnstarted"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
@@ -314,7 +318,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Archived", "Jitter", "Moved", "Schedules", "ScheduleDigest"},
-	reflect.TypeFor[model.Backfill]():        {"Answer", "Repeats", "Resumes", "Uncounted", "NoWork", "Prior", "Upstream", "UnlessDone", "Again", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
+	reflect.TypeFor[model.Backfill]():        {"Overflow", "Answer", "Repeats", "Resumes", "Uncounted", "NoWork", "Prior", "Upstream", "UnlessDone", "Again", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[QueueBackfills]():        {"Answer", "Anew", "Failed", "Given", "Undone"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets", "Inputs", "Nodes"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},

@@ -13,6 +13,12 @@ import (
 func (a *author) changeRun(v *View) (model.Opcode, any) {
 	runs := slices.Collect(v.AllRuns(""))
 	n := a.rng.IntN(4)
+	if cmd := waitingUpdates(v, a.now); len(cmd.Updates) > 0 && n < 3 {
+		if n == 0 {
+			cmd.Updates[0].Refusal = "refused"
+		}
+		return model.OpUpdateWaitingRuns, cmd
+	}
 	if f := First(v.FollowerGaps()); f == nil && n == 0 && v.index%3 == 0 {
 		return model.OpRecordMissedTimes, RecordMissedTimes{At: a.now, Job: key("a"), Upstream: "b"}
 	} else if f != nil && n < 2 {

@@ -132,6 +132,18 @@ func runCases() []scaleCase {
 		s.must(model.OpCutTasks, CutTasks{At: s.now, Cuts: []Cut{{AttemptRef: model.AttemptRef{RunID: run, Task: "t"}, Nodes: nodes}}})
 		s.finishBacklog()
 	})
+	changeJob := func(s *scaledLab) {
+		job := *s.store.Read().currentSpec(key("a"))
+		job.Description = "changed"
+		s.put(job)
+	}
+	updateWaiting := func(s *scaledLab) any {
+		cmd := waitingUpdates(s.store.Read(), s.now)
+		if cmd.Updates = cmd.Updates[:min(len(cmd.Updates), 200)]; len(cmd.Updates) == 0 {
+			return nil
+		}
+		return cmd
+	}
 	oneAtATime := SetParallel{At: later, ID: run, Task: "t", Max: 1}
 	return []scaleCase{
 		{op: model.OpCancelRun, name: "all nodes", state: allNodes, command: cancel},
@@ -152,6 +164,8 @@ func runCases() []scaleCase {
 		{op: model.OpRetryShards, name: "largest task", state: oneTask.then(func(s *scaledLab) { s.endAll(model.AttemptFailed) }), indivisible: oneRun,
 			command: func(s *scaledLab) any { return RetryShards{At: later, ID: run, Task: "t", Seen: s.index} }},
 		{op: model.OpSetParallel, name: "largest task", state: oneTask, indivisible: boundedInput, command: fixed(oneAtATime)},
+		{op: model.OpUpdateWaitingRuns, name: "waiting runs", repeat: true, state: waitingRuns.then(changeJob), command: updateWaiting},
+		{op: model.OpUpdateWaitingRuns, name: "armed runs", state: armedRuns.then(changeJob), command: updateWaiting},
 		{op: model.OpUpdateRun, name: "largest run", indivisible: oneRun, command: fixed(UpdateRun{At: later, ID: run, Version: 2}), state: noJobs.then(func(s *scaledLab) {
 			job := overlapping(s.manyTasks(1)...)
 			job.Tasks[0].Shards = &model.Shards{Count: s.of(MaxUpdatedShards - model.MaxTasks)}

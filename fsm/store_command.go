@@ -153,6 +153,7 @@ var dispatch = makeDispatch(
 	def(model.OpRunCommand, runCommandName, applyRunCommand),
 	def(model.OpSetNodeLabels, "set_node_labels", applySetNodeLabels),
 	def(model.OpDecideQueuedTime, "decide_queued_time", applyDecideQueuedTime),
+	def(model.OpUpdateWaitingRuns, "update_waiting_runs", applyUpdateWaitingRuns),
 	def(model.OpRecordMissedTimes, "record_missed_times", applyRecordMissedTimes),
 )
 

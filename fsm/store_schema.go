@@ -87,6 +87,8 @@ const (
 	// byReplacing lists the runs that are to make an end of others when their
 	// time comes.
 	byReplacing = "replacing"
+	// byInheriting lists the runs of followers that wait for the leader to choose their nodes.
+	byInheriting = "inheriting"
 	// byDeadline orders the runs that may time out.
 	byDeadline = "deadline"
 	// byNode lists the shards that a node holds, and its marks of triggers.
@@ -336,6 +338,12 @@ func runIndexes() []*storage.Index {
 		}),
 		storage.IndexOf(byReplacing, func(r *model.Run) []byte {
 			if !r.OverlapPolicy().Replaces || r.Opened || r.Held || r.State.Ended() || len(r.Condition) == 0 {
+				return nil
+			}
+			return rowkey.Text(r.ID)
+		}),
+		storage.IndexOf(byInheriting, func(r *model.Run) []byte {
+			if !r.InheritsNodes || !r.TakesNewVersions() {
 				return nil
 			}
 			return rowkey.Text(r.ID)

@@ -68,6 +68,8 @@ type Backfill struct {
 	// NoWork is set if the latest run did no work. Prior is the previous run that counted for the time.
 	NoWork bool        `codec:"nw,omitempty" json:"-"`
 	Prior  *RunForTime `codec:"pr,omitempty" json:"-"`
+	// Overflow is set if a follower has queued the time itself, because it had no room for another run.
+	Overflow bool `codec:"ov,omitempty" json:"-"`
 	// Upstream is copied from the time's ledger row, which may leave memory before the run is created.
 	Upstream *FireUpstream `codec:"up,omitempty" json:"-"`
 }

@@ -131,6 +131,7 @@ const (
 	OpSetNodeLabels Opcode = 411 // rota node label
 
 	OpDecideQueuedTime  Opcode = 501 // the leader, for a time of a heal that has earlier work
+	OpUpdateWaitingRuns Opcode = 510 // the leader, for runs that have not started when their job changes
 	OpRecordMissedTimes Opcode = 520 // the leader, for the successes that have not reached a follower
 )
 

@@ -496,4 +496,10 @@ const (
 	FeatureNodeRecovery Feature = 12
 	// FeatureJobUsers records the user of the tasks that name none for each node.
 	FeatureJobUsers Feature = 12
+	// FeatureWaitingRuns lets the leader update the runs that have not started. It also lets a follower inherit a choice of
+	// nodes, run its oldest time first, and queue the times for which it has no room as make-ups.
+	FeatureWaitingRuns Feature = 12
+	// FeatureSideWork keeps runs with other params apart from the regular work: a called one is a side run, a manual one leaves
+	// run.last_success, and a due time waits for a side run. It also bounds the times that wait.
+	FeatureSideWork Feature = 12
 )

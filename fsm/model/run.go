@@ -223,6 +223,9 @@ type Run struct {
 	TaskLastSuccess map[string]Time `codec:"tls,omitempty" json:"task_last_success,omitempty"`
 	// SkippedLoad is set if the run has succeeded without completing a load that reads run.last_success.
 	SkippedLoad bool `codec:"skl,omitempty" json:"-"`
+	// OtherParams is set if a person has given other params to a job that reads run.last_success and has no side runs, because
+	// it never starts by itself. The run does not advance that value.
+	OtherParams bool `codec:"otp,omitempty" json:"-"`
 	// SuccessUnknown is set if a last success is empty although a later time has succeeded. Reading it is then an error.
 	SuccessUnknown bool `codec:"sun,omitempty" json:"-"`
 	// Again is set if a person has requested the run with --again, and so accepts an empty last success.
@@ -250,7 +253,7 @@ type Run struct {
 	// Selection is set if a person has limited the run, or the run that called it, to some nodes.
 	Selection *RunSelection `codec:"sel,omitempty" json:"selection,omitempty"`
 	// Side is true if a person gave the run other params or nodes than the job uses when it starts by itself, or if such a run has
-	// called it. Its success starts no follower, satisfies no wait, and ends no other failure.
+	// called it. Other params from a calling job count too. Its success starts no follower, satisfies no wait, and ends no other failure.
 	Side bool `codec:"si,omitempty" json:"side,omitempty"`
 	// Idle is true if the run has succeeded without doing any work, because all of its tasks were skipped. It starts no
 	// follower, and does not show that a failure is fixed.
@@ -259,16 +262,26 @@ type Run struct {
 	Healing bool `codec:"he,omitempty" json:"-"`
 	// FollowsMakeUp is set in a follower's run if the upstream run has made up a past time, or follows such a run itself.
 	FollowsMakeUp bool `codec:"fm,omitempty" json:"-"`
-	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up.
+	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up or
+	// a side run.
 	WaitsForMakeUp bool `codec:"wm,omitempty" json:"-"`
 	// Owed lists the first 100 tasks that had failed in the work that this run repeats. The run fails if it skips one of them.
 	Owed []string `codec:"ow,omitempty" json:"owed,omitempty"`
+	// KeepsVersion is set if the run may have started when the leader tried to update it.
+	KeepsVersion bool `codec:"kv,omitempty" json:"-"`
+	// InheritsNodes is set in a follower's run until the leader has fitted Selection, which is the upstream run's, to its job.
+	InheritsNodes bool `codec:"ihn,omitempty" json:"-"`
 	// Archived is true if the run was read from the archive. Such a run cannot be retried.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }
 
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
+
+// TakesNewVersions reports whether the leader would update the run after a change of its job. A retry keeps its version.
+func (r *Run) TakesNewVersions() bool {
+	return r.State == RunPending && !r.IsRetry() && !r.KeepsVersion && !r.Stopping()
+}
 
 // IsPartial reports whether the run does other work than a regular run, or only the part of it on some nodes.
 func (r *Run) IsPartial() bool { return r.Side || r.Selection != nil }

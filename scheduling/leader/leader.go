@@ -142,6 +142,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 		l.evaluateWaits,
 		l.trackAwaitedRuns,
 		l.applyZoneChanges,
+		l.updateWaitingRuns,
 	} {
 		g.Go(func() error { return loop(ctx) })
 	}

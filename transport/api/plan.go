@@ -96,6 +96,8 @@ type PlannedJob struct {
 	Next []time.Time `json:"next,omitempty"`
 	// TimeChange compares the job's old and new times. It is omitted unless its schedules would change.
 	TimeChange *model.TimeChange `json:"time_change,omitempty"`
+	// WaitingRuns is the number of held, queued and delayed runs to which the change would also apply.
+	WaitingRuns int `json:"waiting_runs,omitempty"`
 	// Paused is true if the job would be paused, so that its scheduled times are skipped until it is resumed.
 	Paused bool `json:"paused,omitempty"`
 	// Shadow is true if the job would be in shadow mode, so that its scheduled times are skipped until it is released.

@@ -271,8 +271,18 @@ type PutAnswer struct {
 	Upcoming []JobTimes `json:"upcoming,omitempty"`
 	// TimeChanges compares the old and the new times of each job whose schedules change.
 	TimeChanges []model.TimeChange `json:"time_changes,omitempty"`
+	// WaitingRuns lists the changed jobs that have held, queued or delayed runs. The change also applies to those runs.
+	WaitingRuns []WaitingRuns `json:"waiting_runs,omitempty"`
 	// Warnings lists messages about likely mistakes, such as a task that no node can run.
 	Warnings []string `json:"warnings,omitempty"`
+}
+
+// WaitingRuns counts the runs of a job that have not started.
+type WaitingRuns struct {
+	// Job identifies the job.
+	Job model.JobKey `json:"job"`
+	// Count is the number of runs.
+	Count int `json:"count"`
 }
 
 // Called is the result of starting a run through a job's call trigger.

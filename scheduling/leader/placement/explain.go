@@ -41,6 +41,8 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 		return e.view.WaitCause(s).String()
 	case waits == jobPaused:
 		return query.ResumeAwaited(e.view, run)
+	case e.view.AwaitsUpdate(run):
+		return model.WaitsForLeader
 	case s.Deferred:
 		return "waiting because max_parallel is reached"
 	case waits == firesRetract:

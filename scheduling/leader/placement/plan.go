@@ -54,6 +54,9 @@ func (p *Plan) end(list []model.AttemptRef, s *model.Shard) []model.AttemptRef {
 //
 // What the result depends on must be covered by dependenciesOf.
 func (p *Plan) examine(c *Cluster, book *RuleBook, run *model.Run, s *model.Shard, horizon model.Duration) (r *Request, decided bool) {
+	if run != nil && c.view.AwaitsUpdate(run) {
+		return nil, false
+	}
 	s, rules := c.withAwaitedNode(run, s, book.OfShard(c.view, run, s))
 	absence := c.whyLeftOut(s)
 	if absence == "" && p.strand(s, c.orphaned(run, s, rules)) {

@@ -2,6 +2,7 @@ package placement
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -149,7 +150,7 @@ func Select(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*
 	return result, usable, err
 }
 
-// Inherit returns the selection for a job that a run on selected nodes has notified, such as a rollback. It is nil if the job
+// Inherit returns the selection for a job that a run on selected nodes has notified, or that follows it. It is nil if the job
 // has no per_node task, because its work is then not about particular nodes. The error is an ErrInvalid.
 func Inherit(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (*model.RunSelection, error) {
 	steps, selected := stepsOf(v, spec), selectedMembers(v, selection)
@@ -160,6 +161,36 @@ func Inherit(v *fsm.View, spec *model.JobSpec, selection *model.NodeSelection) (
 		return nil, fmt.Errorf("%w: the cluster no longer has any of these nodes", model.ErrInvalid)
 	}
 	return limitSteps(steps, selection, selected)
+}
+
+// Reselect returns the selection of a run that has not started for another version of its job. It fails if the run would then
+// work on other nodes.
+func Reselect(v *fsm.View, old, now *model.JobSpec, was *model.RunSelection) (*model.RunSelection, error) {
+	before, steps, selected := stepsOf(v, old), stepsOf(v, now), selectedMembers(v, was.Chosen())
+	if len(selected) == 0 {
+		return nil, errors.New("the cluster no longer has any of these nodes")
+	}
+	is, err := limitSteps(steps, was.Chosen(), selected)
+	if err != nil {
+		return nil, err
+	}
+	if len(was.Elsewhere) == 0 && len(is.Elsewhere) > 0 {
+		return nil, fmt.Errorf("task %s would run on another node", is.Elsewhere[0])
+	}
+	worked, works := slices.DeleteFunc(before, supportIn(before)), slices.DeleteFunc(slices.Clone(steps), supportIn(steps))
+	for _, n := range selected {
+		if suitsAny(worked, n) != suitsAny(works, n) {
+			return nil, fmt.Errorf("the change decides whether node %s takes part", n.Name)
+		}
+	}
+	for _, s := range worked { // a node that no longer suits a task must not be excused from it
+		if unsuited := is.Unsuited[model.StepName(s.job, s.task.Name)]; s.isPerNode() {
+			if i := slices.IndexFunc(unsuited, func(node string) bool { return was.Requires(s.job, s.task.Name, node) }); i >= 0 {
+				return nil, fmt.Errorf("node %s can no longer run %s", unsuited[i], s)
+			}
+		}
+	}
+	return is, nil
 }
 
 // supportIn returns the test of whether one of the given steps only supports the per_node tasks among them.

@@ -29,7 +29,7 @@ const (
 // Review returns the changes that an edit makes to the times of jobs, and the warnings about it.
 func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found []string) {
 	s := newState(before, edit)
-	var deletions, periods, links, loads, calls warnings
+	var deletions, periods, links, loads, calls, waiting warnings
 	cluster, mistakes := warnings{limit: MaxWarnings}, warnings{limit: MaxWarnings}
 	for _, key := range edit.Deleted {
 		deletions.ofDeletion(s, key)
@@ -40,9 +40,10 @@ func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found
 	links.ofLinks(s)
 	loads.ofIncrementalLoads(s)
 	calls.ofCallNodes(s)
+	waiting.ofWaitingRuns(s)
 	cluster.ofCluster(s)
 	mistakes.ofMistakes(s)
-	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), calls.list(), cluster.list(), mistakes.list())
+	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), calls.list(), waiting.list(), cluster.list(), mistakes.list())
 }
 
 // warnings collects the warnings of one check.

@@ -32,6 +32,10 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 	for i, change := range dryRun.TimeChanges {
 		changes[change.Job] = &dryRun.TimeChanges[i]
 	}
+	waiting := make(map[model.JobKey]int, len(dryRun.WaitingRuns))
+	for _, runs := range dryRun.WaitingRuns {
+		waiting[runs.Job] = runs.Count
+	}
 	jobs = completed(jobs, dryRun.Completed)
 	for i := range jobs {
 		planned, err := p.planJob(&jobs[i], results[jobs[i].Key()])
@@ -41,7 +45,7 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 		if next, ok := upcoming[planned.Job]; ok {
 			planned.Next = next
 		}
-		planned.TimeChange = changes[planned.Job]
+		planned.TimeChange, planned.WaitingRuns = changes[planned.Job], waiting[planned.Job]
 		plan.Jobs = append(plan.Jobs, planned)
 	}
 	return plan, nil

@@ -246,6 +246,7 @@ func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs,
 	}
 	answer.Items, answer.Index = results.Jobs, index
 	answer.TimeChanges, answer.Warnings = a.review(jobs, results)
+	answer.WaitingRuns = waitingRuns(jobs, results)
 	answer.Warnings = slices.Concat(answer.Warnings, receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
 		declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
 	if jobs.readOnly {

@@ -171,6 +171,9 @@ func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.Fil
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s: %s\n", render.Clean(change.Job.String()), strings.Join(timeLines(&change, a.ChosenZone()), ", "))
 		}
 	}
+	for _, waiting := range results.WaitingRuns {
+		fmt.Fprintf(cmd.ErrOrStderr(), "%s: %s\n", render.Clean(waiting.Job.String()), waitingRunsLine(waiting.Count))
+	}
 	if flags.dryRun {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was changed: this is what apply would do.")
 	}

@@ -75,6 +75,9 @@ func jobEntry(j *api.PlannedJob, zone *time.Location) planEntry {
 	for _, c := range j.Changes {
 		e.details = append(e.details, jobdiff.Details(c)...)
 	}
+	if j.WaitingRuns > 0 {
+		e.details = append(e.details, jobdiff.DetailLine{Text: waitingRunsLine(j.WaitingRuns)})
+	}
 	label, next := "next", j.Next
 	if j.TimeChange != nil {
 		for _, line := range timeLines(j.TimeChange, zone) {
@@ -87,6 +90,10 @@ func jobEntry(j *api.PlannedJob, zone *time.Location) planEntry {
 		label = strings.Repeat(" ", len(label))
 	}
 	return e
+}
+
+func waitingRunsLine(n int) string {
+	return "the change also applies to " + render.Count(n, "waiting run")
 }
 
 // timeLines describes a change of a job's times in the given zone or, if that is nil, in the zone of the job.
