@@ -132,6 +132,7 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	c.setStarter(child, JobAsStarter(run.Job))
 	c.inheritRequesters(child, run.ID)
 	child.Side, child.Selection = run.Side || run.Selection != nil && spec.StartsByItself(), run.Selection
+	child.Side = child.Side || c.supports(model.FeatureSideWork) && c.IsSideRequest(spec, d.Params, 0)
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Shard: s.Index, Depth: run.CallDepth() + 1}
 	if c.supports(model.FeatureShardBudget) {
 		child.Caller.Root = rootOf(run)

@@ -249,7 +249,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	if at > d.Instant.Add(model.LateAfter) && c.supports(model.FeatureCauses) {
 		run.Cause = c.causeOfMisfire(d.Instant, at)
 	}
-	c.waitForMakeUp(run)
+	c.waitForMakeUp(run, d.Schedule)
 	run.Condition = condition(c, run)
 	countQueuedFire(c, run, at)
 	f.RunID = run.ID

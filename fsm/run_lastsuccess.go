@@ -24,7 +24,7 @@ func countsAsLastSuccess(r *model.Run) bool {
 // leavesLastSuccess reports whether a run must not advance run.last_success although it has succeeded. An idle run advances it
 // only if its conditions skip the load while the value is empty, because such a job would otherwise never begin.
 func leavesLastSuccess(r *model.Run) bool {
-	return r.Side || r.SkippedLoad || r.Idle && !r.ReadsLastSuccess
+	return r.Side || r.SkippedLoad || r.OtherParams || r.Idle && !r.ReadsLastSuccess
 }
 
 // isDueBy reports whether run.time had come when some work of the run ended. Otherwise that work cannot have covered it.
@@ -101,6 +101,7 @@ func setLastSuccess(c *change, r *model.Run) {
 // run does.
 func setFirstLastSuccess(c *change, r *model.Run) {
 	setLastSuccess(c, r)
+	c.noteOtherParams(r)
 	if !c.supports(model.FeatureWholeLoads) {
 		return
 	}

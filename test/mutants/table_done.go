@@ -65,7 +65,7 @@ var doneMutants = []mutant{
 	{
 		name: "heal-causes-misses", promise: "every scheduled time has one outcome.",
 		breaks: "a time that falls due during a make-up is skipped",
-		edits:  []edit{{"fsm/fire.go", "\tc.waitForMakeUp(run)\n", ""}},
+		edits:  []edit{{"fsm/fire.go", "\tc.waitForMakeUp(run, d.Schedule)\n", ""}},
 		test:   "TestATimeThatFallsDueWaitsForAMakeUp", in: "./fsm",
 	},
 	{
