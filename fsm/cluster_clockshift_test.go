@@ -18,7 +18,7 @@ var timesThatStay = map[string]string{
 	"JobStats.Removed.From":   "rewindJobs limits it", "JobStats.Removed.Until": "rewindJobs limits it", "JobStats.BackfillsRemovedUntil": "rewindJobs limits it",
 	"JobStats.DiscardedUntil": "rewindJobs limits it", "JobStats.OtherSums.From": "a due time", "JobStats.OtherSums.Until": "rewindJobs limits it",
 	"JobStats.Troubled.MissedAt": "a due time", "JobStats.Troubled.UndoneFrom": "a due time",
-	"Backfill.Time": "a due time", "Backfill.Row": "a due time", "Backfill.Upstream.DueAt": "a copy that nothing reads",
+	"Backfill.Time": "a due time", "Backfill.LoadsFrom": "a run.time", "Backfill.Row": "a due time", "Backfill.Upstream.DueAt": "a copy that nothing reads",
 	"Follow.Days.For": "a due time", "Follow.For": "a due time",
 	"Follow.GapFrom": "the end of a run", "Follow.GapUntil": "the end of a run",
 }

@@ -82,7 +82,7 @@ func (v *View) nextRunCovers(version *model.JobVersion, t model.Time, row *model
 	}
 	owed := v.owedAfterRunOf(row, LatestRun(row, b).RunID)
 	for r := range v.endedRuns(key) {
-		if !r.DidRegularWork() || r.Recency() <= t || r.Selection != nil || r.Origin != "" || r.Premature || v.Spec(r) == nil {
+		if !r.DidRegularWork() || r.Recency() <= t || r.Selection != nil || r.Part != nil || r.Origin != "" || r.Premature || v.Spec(r) == nil {
 			continue
 		}
 		isOpen := func(name string) bool {

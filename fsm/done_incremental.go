@@ -225,18 +225,19 @@ func lacksSuccess(v *View, r *model.Run) bool {
 	return false
 }
 
-// LacksLastSuccess reports whether a new run for a past time of a job would load all data again. given are the params of
-// the request.
-func LacksLastSuccess(v *View, key model.JobKey, t BackfillTime, given map[string]string) bool {
+// LoadsOfNewRun returns a run with the last successes that a new run for a past time would get, or nil if the job reads none.
+// given are the params of the request.
+func LoadsOfNewRun(v *View, key model.JobKey, t BackfillTime, given map[string]string) *model.Run {
 	job := v.Job(key)
 	if job == nil || !isIncremental(v.Version(key, job.Version)) {
-		return false
+		return nil
 	}
 	spec := v.Version(key, job.Version).Spec()
 	run := v.newRun(job, spec, model.Origin{Trigger: model.TriggerBackfill, For: t.Time, Jitter: t.Jitter}, "", t.Time)
 	run.Params, _ = spec.ResolveLoggedParams(spec.WithScheduleParams(given, t.Schedules))
+	run.LoadsFrom = t.LoadsFrom
 	setFirstLastSuccess(&change{View: *v}, run) // it only reads
-	return run.SuccessUnknown
+	return run
 }
 
 // refuseUnknownSuccess refuses a run that a person has requested, if it would have no last success to start from.

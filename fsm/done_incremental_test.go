@@ -164,7 +164,7 @@ func TestARunForAnOldTimeNeedsItsLastSuccessOrAgain(t *testing.T) {
 		work(l, "old", nil)
 
 		l.load("r5", "", "")
-		if !LacksLastSuccess(l.view(), key("a"), BackfillTime{Time: old}, nil) || LacksLastSuccess(l.view(), key("a"), BackfillTime{Time: l.now}, nil) {
+		if !LoadsOfNewRun(l.view(), key("a"), BackfillTime{Time: old}, nil).SuccessUnknown || LoadsOfNewRun(l.view(), key("a"), BackfillTime{Time: l.now}, nil).SuccessUnknown {
 			t.Error("only the old time must lack its value")
 		}
 		l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, old)

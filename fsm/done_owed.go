@@ -83,7 +83,7 @@ func (v *View) planOwed(p *retryPlan, run *model.Run) {
 		for _, name := range t.DependsOn {
 			if d := v.Task(run.ID, name); p.unskipped[t.Name] && d != nil {
 				listedNothing := t.Shards != nil && t.Shards.ItemsFrom == name && len(d.Items) == 0
-				p.unskipped[name] = p.unskipped[name] || d.State == model.TaskSkipped || listedNothing
+				p.unskipped[name] = p.unskipped[name] || d.ForDependents() == model.TaskSkipped || listedNothing
 			}
 		}
 	}

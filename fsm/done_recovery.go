@@ -65,12 +65,16 @@ func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 // repeatsPartialRun reports whether the partial run r can end the failure in t. This is the case if r repeats the
 // last partial run that is still failing, or if r runs on all nodes and the group has no regular runs.
 func (v *View) repeatsPartialRun(t *model.Trouble, r *model.Run) bool {
-	return len(t.Parts) == 1 && t.Parts[0].Digest == digestOfPart(r) || r.Selection == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
+	return len(t.Parts) == 1 && t.Parts[0].Digest == digestOfPart(r) || r.Selection == nil && r.Part == nil && !v.Spec(r).HasRegularRunsIn(t.Group)
 }
 
-// digestOfPart identifies the parameters and the selected nodes of a partial run.
+// digestOfPart identifies the parameters, the selected nodes and the chosen tasks of a partial run.
 func digestOfPart(r *model.Run) string {
-	digest := sha256.Sum256(model.Marshal([]any{model.ParamsDigest(r.Params), r.Selection.Chosen()}))
+	identity := []any{model.ParamsDigest(r.Params), r.Selection.Chosen()}
+	if r.Part != nil {
+		identity = append(identity, r.Part.Tasks, r.Part.Only)
+	}
+	digest := sha256.Sum256(model.Marshal(identity))
 	return string(digest[:])
 }
 

@@ -81,7 +81,7 @@ func (v *View) leavesTimeAsItWas(r *model.Run, b *model.Backfill) bool {
 // didNoWork reports whether a run has ended without doing any work, because it was idle or because no part of it succeeded.
 func (v *View) didNoWork(r *model.Run) bool {
 	if r.State == model.RunSucceeded || !r.State.Ended() {
-		return r.Idle
+		return r.Idle && r.Part == nil
 	}
 	return v.supports(model.FeatureDoneRule) && !v.HasDoneWork(r)
 }

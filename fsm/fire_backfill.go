@@ -52,6 +52,8 @@ type BackfillTime struct {
 	// Archived is the row that covers Time, if memory does not show that the time is undone, but the archive does. Apply cannot
 	// read the archive. It requires FeatureResumingHeals.
 	Archived *model.Fire `codec:"ar,omitempty"`
+	// LoadsFrom is the value of [model.Run.LoadsFrom] for the run. It requires FeatureRunParts.
+	LoadsFrom model.Time `codec:"lf,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
@@ -240,13 +242,13 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 	}
 }
 
-// startRunForRequest creates a new run for a queued time.
-func startRunForRequest(c *change, b *model.Backfill, version *model.JobVersion, at model.Time) {
-	key, exclusive := b.JobKey(), version.Spec().Exclusive()
+// runForRequest returns a new run for a queued time, which is not stored yet.
+func runForRequest(c *change, b *model.Backfill, version *model.JobVersion, at model.Time) *model.Run {
+	key := b.JobKey()
 	origin := withFollowerTime(model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}, b.Upstream)
 	run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 	c.setStarter(run, b.By)
-	run.Again = b.Again
+	run.Again, run.LoadsFrom = b.Again, b.LoadsFrom
 	useScheduleParams(run, version.Spec(), b.Schedules)
 	if b.Given != nil {
 		params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
@@ -257,6 +259,12 @@ func startRunForRequest(c *change, b *model.Backfill, version *model.JobVersion,
 	if run.Side {
 		run.Owed = nil
 	}
+	return run
+}
+
+// startRunForRequest creates a new run for a queued time.
+func startRunForRequest(c *change, b *model.Backfill, version *model.JobVersion, at model.Time) {
+	run, exclusive := runForRequest(c, b, version, at), version.Spec().Exclusive()
 	run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 	if exclusive { // behind all that is active: it is neither skipped, nor does it end another
 		run.Overlap = model.OverlapQueue

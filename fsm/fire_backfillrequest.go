@@ -71,7 +71,7 @@ func (cmd *QueueBackfills) newRequest(c *change, key model.JobKey, t BackfillTim
 	b := &model.Backfill{
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
 		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At,
-		Schedules: t.Schedules, ScheduleDigest: t.ScheduleDigest,
+		Schedules: t.Schedules, ScheduleDigest: t.ScheduleDigest, LoadsFrom: t.LoadsFrom,
 		Resumes: cmd.resumes(&c.View), Again: cmd.Anew && c.supports(model.FeatureWholeLoads), Answer: cmd.Answer,
 	}
 	if c.supports(model.FeatureDayBeforeJitter) {

@@ -49,8 +49,9 @@ type DecideQueuedTime struct {
 	Latest  model.RunForTime `codec:"l"`
 	// Basis is set if the plan holds only while no other run takes place. The time then waits for all active runs of the group.
 	Basis *RedoBasis `codec:"b,omitempty"`
-	// Drop removes the time from the queue, and Resume continues its run. Without either, the time gets a new run.
+	// Drop removes the time from the queue, and Resume continues its run. Without either, the time gets a new run, which Part limits.
 	Drop   bool                 `codec:"d,omitempty"`
+	Part   *PlannedPart         `codec:"p,omitempty"`
 	Resume *RetryRunWithOptions `codec:"r,omitempty"`
 }
 
@@ -75,8 +76,11 @@ func (v *View) activeRequests(key model.JobKey) int {
 	return v.counted(tableRuns, backfillCount, rowkey.Job(key))
 }
 
-// needsPlan reports whether a queued time has earlier work, or may be covered or loaded by a later run.
+// needsPlan reports whether a queued time has earlier work, may be covered or loaded by a later run, or repeats a part.
 func (v *View) needsPlan(b *model.Backfill) bool {
+	if b.RepeatsPart() {
+		return true
+	}
 	version := v.LatestVersion(b.JobKey())
 	repairs := (b.UnlessDone || b.Trigger == model.TriggerHeal) && !b.Again && b.Given == nil
 	return repairs && (v.runToResume(b) != "" || isIncremental(version) || version.Outline().MakesUpByNextRun)
@@ -97,10 +101,13 @@ func (cmd *DecideQueuedTime) MustWait(v *View) bool {
 		return false
 	case cmd.Basis != nil:
 		return First(v.Rivals(cmd.Job, cmd.Basis.Group)) != nil
-	case cmd.Resume == nil:
+	case cmd.Resume == nil && cmd.Part == nil:
 		return false
 	}
-	r := *v.Run(cmd.Resume.ID)
+	r := model.Run{Namespace: cmd.Job.Namespace, Job: cmd.Job.Name} // a new run waits for the runs of all groups
+	if cmd.Resume != nil {
+		r = *v.Run(cmd.Resume.ID)
+	}
 	_, _, ok := wayForHeal(&change{View: *v}, &r, v.currentSpec(cmd.Job), cmd.At) // the change only reads
 	return !ok
 }
@@ -116,6 +123,13 @@ func applyDecideQueuedTime(c *change, cmd *DecideQueuedTime) (any, error) {
 	switch {
 	case cmd.Drop:
 		dropFromQueue(c, b)
+	case cmd.Part != nil:
+		version := c.Version(cmd.Job, cmd.Version)
+		run := runForRequest(c, b, version, cmd.At)
+		useHealOverlap(run, version.Spec())
+		if startPart(c, run, cmd.Part, func() { linkBackfill(c, b, run) }) != nil {
+			return nil, model.ErrStale
+		}
 	case cmd.Resume == nil:
 		startRunForRequest(c, b, c.Version(cmd.Job, cmd.Version), cmd.At)
 	default:
@@ -136,11 +150,17 @@ func dropFromQueue(c *change, b *model.Backfill) {
 	c.putStats(stats)
 }
 
-// wayForHeal gives a copy of a run the overlap policy of a make-up, and is otherwise like clearWay. A run that is due goes first.
-func wayForHeal(c *change, r *model.Run, spec *model.JobSpec, at model.Time) (armed []*model.Shard, behind []*model.Run, ok bool) {
+// useHealOverlap gives a copy of a run the overlap policy of a make-up, which is neither skipped nor ends another run.
+func useHealOverlap(r *model.Run, spec *model.JobSpec) {
 	r.Healing, r.Overlap = true, model.OverlapAllow
 	if spec.Exclusive() {
 		r.Overlap = model.OverlapQueue
+	}
+}
+
+// wayForHeal calls useHealOverlap, and is otherwise like clearWay. A run that is due goes first.
+func wayForHeal(c *change, r *model.Run, spec *model.JobSpec, at model.Time) (armed []*model.Shard, behind []*model.Run, ok bool) {
+	if useHealOverlap(r, spec); spec.Exclusive() {
 		for other := range c.rivalsOf(r) {
 			if other.NotBefore <= at {
 				return nil, nil, false

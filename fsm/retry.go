@@ -107,17 +107,22 @@ func carryOutRetry(c *change, run *model.Run, plan *retryPlan, number int, armed
 
 // readmit puts a retried run ahead of the runs that clearWay has found, and releases its tasks when it may start.
 func readmit(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run, at model.Time) {
+	goAhead(c, r, armed, behind)
+	c.putRun(r)
+	letOvertakenTimesWait(c, r)
+	if len(r.WaitsFor) == 0 {
+		admitRun(c, c.Run(r.ID), at)
+	}
+}
+
+// goAhead retracts some gates and puts some runs behind a run, which the caller puts.
+func goAhead(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run) {
 	for _, gate := range armed {
 		r.WaitsFor = append(r.WaitsFor, gate.RunID)
 		retract(c, gate, model.WhyManual)
 	}
 	for _, other := range behind {
 		putBehind(c, other, r.ID)
-	}
-	c.putRun(r)
-	letOvertakenTimesWait(c, r)
-	if len(r.WaitsFor) == 0 {
-		admitRun(c, c.Run(r.ID), at)
 	}
 }
 
@@ -129,7 +134,7 @@ func (v *View) mayRetry(run *model.Run, at model.Time) error {
 	case !run.State.Ended():
 		return model.Reason("run_active").Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", model.ErrConflict, run.ID, run.State)
 	case run.State == model.RunSucceeded:
-		return model.Reason("run_succeeded").Errorf("%w: run %s has succeeded: there is nothing to retry", model.ErrConflict, run.ID)
+		return model.Reason("run_succeeded").Errorf("%w: run %s has succeeded: there is nothing to retry, but --from-task repeats a part of it", model.ErrConflict, run.ID)
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
 		return errNotDue(run)
 	case v.Version(run.JobKey(), run.Version) == nil:
@@ -246,6 +251,7 @@ func skipTask(c *change, old *model.RunTask, reason string, at model.Time) {
 	if c.supports(model.FeaturePipelines) { // --from-task may still run it
 		rt.Base = old.Base
 	}
+	keepOmission(&rt, old)
 	c.putTask(&rt)
 }
 
@@ -275,6 +281,7 @@ func redone(c *change, old *model.RunTask, hangs int, whole bool) *model.RunTask
 	} else {
 		voidTask(c, old, "the task is run again from the beginning")
 	}
+	keepOmission(&rt, old)
 	return &rt
 }
 

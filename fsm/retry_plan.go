@@ -97,6 +97,9 @@ func (v *View) planResumeOf(run *model.Run, cmd *RetryRunWithOptions) (*retryPla
 func (v *View) describePlan(run *model.Run, plan *retryPlan) *model.RetryPlan {
 	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.whyEmptyWorkspace()}
 	for _, step := range plan.steps {
+		if rt := v.Task(run.ID, step.task.Name); rt != nil && rt.Omitted != "" {
+			step.action, step.reason, step.changed = model.RetryKeeps, reasonOmitted, false
+		}
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
 		if len(step.unstarted) == 0 {
 			continue
@@ -139,11 +142,16 @@ func (v *View) planRetrySteps(run *model.Run, cmd *RetryRunWithOptions) (*retryP
 	}
 	v.planWorkspace(p)
 	v.planSteps(p)
-	return p, cmp.Or(v.checkMarks(p), p.checkChosenTasks(), p.checkMarkedOutputs(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p), v.checkRetriedLoads(p))
+	return p, cmp.Or(v.checkMarks(p), v.checkChosenTasks(p), p.checkMarkedOutputs(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p), v.checkRetriedLoads(p))
 }
 
 // checkChosenTasks refuses a command that names a task which would not run.
-func (p *retryPlan) checkChosenTasks() error {
+func (v *View) checkChosenTasks(p *retryPlan) error {
+	for _, name := range slices.Concat(p.from, p.marks) {
+		if rt := v.Task(p.run.ID, name); rt != nil && rt.Omitted != "" {
+			return fmt.Errorf("%w: task %s is not part of run %s: start another run for it", model.ErrConflict, name, p.run.ID)
+		}
+	}
 	for _, step := range p.steps {
 		if !step.runs() && slices.Contains(p.from, step.task.Name) {
 			return model.Reason("task_would_skip").Errorf("%w: task %s of run %s would be skipped, because %s: name an earlier task with --from-task", model.ErrConflict, step.task.Name, p.run.ID, step.reason)
@@ -225,7 +233,7 @@ func (v *View) planSteps(p *retryPlan) {
 			p.run.Renewed = append(p.run.Renewed, t.Name)
 		}
 		p.skipByRunIf(&step, skip)
-		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
+		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.ForDependents() == model.TaskSkipped
 		step.waits = step.runs() || step.hangs > 0 && v.supports(model.FeatureAncestorsFirst)
 		again[t.Name] = step.waits
 		v.planMark(&step, was, rt, marks[t.Name])
@@ -326,7 +334,7 @@ func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTas
 		return model.RetryRepeats, "a task before it runs again"
 	case otherKind && (rt.State != model.TaskSucceeded || t.IsApproval()):
 		return model.RetryRepeats, "its driver has changed"
-	case rt.State == model.TaskSkipped && step.changed:
+	case rt.State == model.TaskSkipped && step.changed && rt.Omitted == "":
 		return model.RetryRepeats, "it was skipped, and has changed"
 	case !rt.State.Failed():
 		return model.RetryKeeps, "it " + pastOf(rt.State)

@@ -355,6 +355,7 @@ func removeOtherTasks(c *change, run string, spec *model.JobSpec) (attempts int)
 func resetTask(c *change, old *model.RunTask, t *model.Task) {
 	rt := model.RunTask{RunID: old.RunID, Name: old.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Again: againAll}
 	rt.Base, rt.Bytes, rt.MaxParallel = old.Base, old.Bytes, old.MaxParallel
+	keepOmission(&rt, old)
 	for _, s := range slices.Collect(c.ShardsOfTask(old.RunID, old.Name)) {
 		rt.Base = max(rt.Base, s.HighestAttempt())
 		if s.Current.Number == 0 {

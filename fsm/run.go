@@ -11,16 +11,24 @@ import (
 // is zero unless the run replaces a refused run that had the same ID. In that case last is the refused run's final
 // attempt, and the attempt numbers of the task last.Task continue after last.Attempt.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
-	run.State = model.RunPending
-	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
 	for i := range spec.Tasks {
-		t := &spec.Tasks[i]
-		rt := &model.RunTask{RunID: run.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}
-		if t.Name == last.Task {
+		rt := waitingTask(run, &spec.Tasks[i])
+		if rt.Name == last.Task {
 			rt.Base = last.Attempt
 		}
 		c.putTask(rt)
 	}
+	storeRun(c, run, spec)
+}
+
+func waitingTask(run *model.Run, t *model.Task) *model.RunTask {
+	return &model.RunTask{RunID: run.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}
+}
+
+// storeRun is createRun for a run whose tasks are stored already.
+func storeRun(c *change, run *model.Run, spec *model.JobSpec) {
+	run.State = model.RunPending
+	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
 	if run.UpstreamRunID != "" && run.RetryOf == "" {
 		inheritTimes(c, run)
 	}
@@ -42,8 +50,8 @@ func (v *View) hasSensitive(id string) bool {
 	return run != nil && run.HasSensitive
 }
 
-// inheritTimes copies the job file's variables run.time and run.original_time to a new run from its upstream run, which
-// is the run of another job that started it.
+// inheritTimes copies the job file's variables run.time and run.original_time, and the limit of the last successes, to a
+// new run from its upstream run, which is the run of another job that started it.
 func inheritTimes(c *change, run *model.Run) {
 	upstream := c.Run(run.UpstreamRunID)
 	if upstream == nil {
@@ -52,7 +60,7 @@ func inheritTimes(c *change, run *model.Run) {
 	if upstream.TimeOffset != 0 {
 		run.TimeOffset = model.Duration(upstream.RunTime() - run.WorkTime())
 	}
-	run.Moved = upstream.Moved
+	run.Moved, run.LoadsFrom = upstream.Moved, upstream.LoadsFrom
 }
 
 // admitRun creates the shards of a run that the leader can place now. For a run that is not opened yet, it creates only

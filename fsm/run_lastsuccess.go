@@ -24,7 +24,7 @@ func countsAsLastSuccess(r *model.Run) bool {
 // leavesLastSuccess reports whether a run must not advance run.last_success although it has succeeded. An idle run advances it
 // only if its conditions skip the load while the value is empty, because such a job would otherwise never begin.
 func leavesLastSuccess(r *model.Run) bool {
-	return r.Side || r.SkippedLoad || r.OtherParams || r.Idle && !r.ReadsLastSuccess
+	return r.Side || r.Part != nil || r.SkippedLoad || r.OtherParams || r.Idle && !r.ReadsLastSuccess
 }
 
 // isDueBy reports whether run.time had come when some work of the run ended. Otherwise that work cannot have covered it.
@@ -155,8 +155,16 @@ func latestSuccessTime(r *model.Run) model.Time {
 	return r.RunTime()
 }
 
-// lastSuccessFor returns the latest run.time of a success that precedes a run, or 0.
-func lastSuccessFor(c *change, r *model.Run) model.Time {
+// lastSuccessFor returns run.last_success for a run.
+func lastSuccessFor(c *change, r *model.Run) model.Time { return withinLimit(r, findLastSuccess(c, r)) }
+
+// withinLimit applies a run's LoadsFrom to one of its last successes.
+func withinLimit(r *model.Run, success model.Time) model.Time {
+	return min(success, cmp.Or(r.LoadsFrom, success))
+}
+
+// findLastSuccess returns the latest run.time of a success that precedes a run, or 0.
+func findLastSuccess(c *change, r *model.Run) model.Time {
 	stats, limit := c.Stats(r.JobKey()), latestSuccessTime(r)
 	if stats == nil {
 		return 0

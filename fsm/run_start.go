@@ -48,6 +48,8 @@ type StartRun struct {
 	For *BackfillTime `codec:"fo,omitempty"`
 	// Selection limits the run to some nodes. It has been checked against Version, and requires FeatureNodeSelections.
 	Selection *model.RunSelection `codec:"sel,omitempty"`
+	// Part limits the run to some tasks.
+	Part *PlannedPart `codec:"pt,omitempty"`
 	// Basis is as in [RetryRun].
 	Basis *RedoBasis `codec:"ba,omitempty"`
 }
@@ -85,6 +87,12 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if cmd.Part != nil {
+		if old != nil { // its attempts would be taken for those of the new run
+			return nil, fmt.Errorf("%w: the idempotency key belongs to run %s, which was refused: use a new key", model.ErrConflict, old.ID)
+		}
+		return run, startPart(c, run, cmd.Part, func() { linkToTime(c, run, cmd) })
+	}
 	if cmd.NotBefore != 0 {
 		err = c.delay(run, cmd.NotBefore)
 	} else {
@@ -97,12 +105,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if old != nil {
 		last = forgetRefused(c, old)
 	}
-	if run.RetryOf != "" {
-		run.Caller = c.Run(run.RetryOf).Caller
-		adoptTime(c, run)
-	} else if run.For != 0 {
-		countForTime(c, run, run.For, cmd.For.Row)
-	}
+	linkToTime(c, run, cmd)
 	createRun(c, run, spec, last)
 	if err := refuseUnknownSuccess(run); err != nil {
 		return nil, err
@@ -111,6 +114,16 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		countDueEvent(c, cmd.Job, cmd.At)
 	}
 	return run, nil
+}
+
+// linkToTime lets a new run take the place of the run that it repeats, or count for the time that its command names.
+func linkToTime(c *change, run *model.Run, cmd *StartRun) {
+	if run.RetryOf != "" {
+		run.Caller = c.Run(run.RetryOf).Caller
+		adoptTime(c, run)
+	} else if run.For != 0 {
+		countForTime(c, run, run.For, cmd.For.Row)
+	}
 }
 
 // newRequestedRun returns the run that a command asks for, which is not stored yet.
@@ -364,13 +377,7 @@ func makeWay(c *change, run *model.Run) error {
 		}
 		run.Condition, armed, behind = active, nil, nil
 	}
-	for _, gate := range armed {
-		run.WaitsFor = append(run.WaitsFor, gate.RunID)
-		retract(c, gate, model.WhyManual)
-	}
-	for _, other := range slices.Concat(behind, held) {
-		putBehind(c, other, run.ID)
-	}
+	goAhead(c, run, armed, slices.Concat(behind, held))
 	return nil
 }
 

@@ -129,8 +129,12 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	if rt.State != model.TaskWaiting || c.renewedBefore(run, t).unmet > 0 {
 		return nil
 	}
+	received := rt.Relays
 	if state, reason := applyRunIf(c, run, t, &rt); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
+	}
+	if rt.Omitted != "" {
+		return passOver(c, &rt, received, at)
 	}
 	if needsPlaceholder(run, t, &rt) {
 		makePlaceholder(c, run, t, &rt, at)

@@ -36,7 +36,7 @@ func (d *dependencies) add(rt *model.RunTask) {
 		d.unmet++
 	case rt.State.Failed():
 		d.failed = cmp.Or(d.failed, rt)
-	case rt.State == model.TaskSkipped:
+	case rt.ForDependents() == model.TaskSkipped:
 		d.skipped = cmp.Or(d.skipped, rt)
 	default:
 		d.anySucceeded = true
@@ -131,7 +131,7 @@ func failureBehindSkipped(c *change, run *model.Run, t *model.Task) *model.RunTa
 		if !known {
 			if rt := c.Task(run.ID, name); rt.State.Failed() {
 				failure = rt
-			} else if rt.State == model.TaskSkipped {
+			} else if rt.ForDependents() == model.TaskSkipped {
 				failure = failureBehindSkipped(c, run, c.taskOf(run, name))
 			}
 			c.failures[ref] = failure

@@ -99,7 +99,7 @@ func loadingTask(version *model.JobVersion, name string) string {
 // countsAsTaskSuccess reports whether a task has certainly done all of its work up to run.time, with the run's params. A
 // side run counts, because its params have a record of their own.
 func countsAsTaskSuccess(r *model.Run, t *model.RunTask) bool {
-	return t != nil && !r.ParamsChanged && didAllWork(t) && isDueBy(r, t.EndedAt)
+	return t != nil && !r.ParamsChanged && r.Part == nil && didAllWork(t) && isDueBy(r, t.EndedAt)
 }
 
 // loadedTasks returns those of the given tasks whose loads a run has completed. version defines the loads.
@@ -244,6 +244,9 @@ func taskSuccessesFor(c *change, r *model.Run, tasks []string) map[string]model.
 	c.chargeReads(len(tasks))
 	if len(unknown) > 0 {
 		searchTaskSuccesses(c, r, unknown, found)
+	}
+	for _, task := range tasks {
+		found[task] = withinLimit(r, found[task])
 	}
 	return found
 }

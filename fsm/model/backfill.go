@@ -60,6 +60,8 @@ type Backfill struct {
 	Resumes bool `codec:"rs,omitempty" json:"-"`
 	// Answer is the person's answer to the doubts about a queued time, if any.
 	Answer *Answer `codec:"aw,omitempty" json:"-"`
+	// LoadsFrom is the value of [Run.LoadsFrom] for the run.
+	LoadsFrom Time `codec:"lf,omitempty" json:"-"`
 	// Repeats is set if an earlier request has asked to repeat the time, so that no later run covers it.
 	Repeats bool `codec:"rp,omitempty" json:"-"`
 	// Uncounted is true if the latest run does not decide whether the time is done, because it is a side run or was
@@ -89,6 +91,11 @@ func (b *Backfill) Run() RunForTime {
 		return RunForTime{}
 	}
 	return RunForTime{RunID: b.RunID, Result: b.Result, EndedAt: b.EndedAt, NoWork: b.NoWork}
+}
+
+// RepeatsPart reports whether the time is queued for a new run of some tasks.
+func (b *Backfill) RepeatsPart() bool {
+	return b.Again && b.Answer != nil && len(b.Answer.FromTasks) > 0
 }
 
 // IsSide reports whether the time is queued for a side run.

@@ -487,6 +487,8 @@ const (
 	// FeaturePlannedRedo lets the leader plan the queued times that have earlier work, allows make_up, and fails a run that
 	// skips a task whose failure it was to make up. A later success covers a time only if the job declares that.
 	FeaturePlannedRedo Feature = 12
+	// FeatureRunParts lets a run be limited to some tasks, and lets a backfill limit the last successes of its runs.
+	FeatureRunParts Feature = 12
 	// FeatureRestoredUndone counts the times that a restore has skipped or cancelled as not done, and archives the runs that a
 	// forced restore removes before they have started.
 	FeatureRestoredUndone Feature = 12

@@ -40,7 +40,8 @@ type RetryPlan struct {
 	Question *Question `json:"question,omitempty"`
 	// Notes lists the doubts that do not keep the retry from starting.
 	Notes []Doubt `json:"notes,omitempty"`
-	// NewRun is true if the job's make_up answers the doubts with a new run, as latest would start. The tasks are then empty.
+	// NewRun is true if a new run would start: one for a part of the graph, or the one with which the job's make_up answers its
+	// doubts. The latter repeats every task, and lists none.
 	NewRun bool `json:"new_run,omitempty"`
 }
 

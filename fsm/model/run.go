@@ -265,6 +265,10 @@ type Run struct {
 	// WaitsForMakeUp is set in a run that would have been skipped as an overlap, had it not fallen due during a make-up or
 	// a side run.
 	WaitsForMakeUp bool `codec:"wm,omitempty" json:"-"`
+	// Part is set if a person has limited the run to some tasks. Such a run moves no last success.
+	Part *RunPart `codec:"prt,omitempty" json:"part,omitempty"`
+	// LoadsFrom, if set, is the latest value that the run's last successes may have.
+	LoadsFrom Time `codec:"lfr,omitempty" json:"-"`
 	// Owed lists the first 100 tasks that had failed in the work that this run repeats. The run fails if it skips one of them.
 	Owed []string `codec:"ow,omitempty" json:"owed,omitempty"`
 	// KeepsVersion is set if the run may have started when the leader tried to update it.
@@ -278,9 +282,10 @@ type Run struct {
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
 
-// TakesNewVersions reports whether the leader would update the run after a change of its job. A retry keeps its version.
+// TakesNewVersions reports whether the leader would update the run after a change of its job. A retry keeps its version, and so
+// does a run of some tasks, which was planned for that version.
 func (r *Run) TakesNewVersions() bool {
-	return r.State == RunPending && !r.IsRetry() && !r.KeepsVersion && !r.Stopping()
+	return r.State == RunPending && !r.IsRetry() && r.Part == nil && !r.KeepsVersion && !r.Stopping()
 }
 
 // IsPartial reports whether the run does other work than a regular run, or only the part of it on some nodes.

@@ -114,6 +114,19 @@ type RunTask struct {
 	TookOffset Duration `codec:"tk,omitempty" json:"-"`
 	// IdleCalls is the number of the task's calls whose run was idle.
 	IdleCalls int `codec:"ic,omitempty" json:"-"`
+	// Omitted is set if the task is not part of its run, and is therefore skipped. It is the result that stands in for the
+	// task's own: succeeded or skipped.
+	Omitted TaskState `codec:"om,omitempty" json:"omitted,omitempty"`
+	// Passed is set once an omitted task has let its dependents run.
+	Passed bool `codec:"ps,omitempty" json:"-"`
+}
+
+// ForDependents returns the state of the task as the tasks that depend on it, or wait for it, see it.
+func (t *RunTask) ForDependents() TaskState {
+	if t.Passed {
+		return TaskSucceeded
+	}
+	return t.State
 }
 
 // DidWork reports whether the task has succeeded, other than by calls whose runs were all idle.

@@ -130,7 +130,7 @@ func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecisi
 	switch {
 	case w.Task != "" && rt == nil:
 		return decision(s, fsm.WaitFail, "%s has no task %s", name, w.Task)
-	case rt != nil && rt.State == model.TaskSucceeded:
+	case rt != nil && rt.ForDependents() == model.TaskSucceeded:
 		return decision(s, fsm.WaitSucceed, "task %s succeeded in %s", w.Task, name)
 	case rt != nil && rt.State.Ended():
 		return decision(s, fsm.WaitFail, "task %s did not succeed in %s: it is %s", w.Task, name, rt.State)

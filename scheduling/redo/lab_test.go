@@ -99,6 +99,7 @@ func (l *lab) end(s *model.Shard, codes map[string]int) (name string) {
 	}
 	l.Do(model.OpArmShards, fsm.ArmShards{At: l.now, Placements: []fsm.Placement{{AttemptRef: s.Ref(), Node: "n1", Incarnation: 1}}})
 	report := fsm.AttemptReport{AttemptRef: l.Store.Read().Shard(s.RunID, s.Task, s.Index).Ref(), Kind: fsm.ReportEnded, StartedAt: l.now, EndedAt: l.now + 1}
+	report.Output, report.Items, report.Listed = "output of "+s.RunID, []string{"item"}, true
 	if report.Outcome, report.ExitCode = model.AttemptSucceeded, codes[name]; report.ExitCode != 0 {
 		report.Outcome = model.AttemptFailed
 	}

@@ -16,7 +16,7 @@ func isIncremental(version *model.JobVersion) bool {
 
 // doubtFullLoad adds a doubt if a new run for a time would have no last success to start from.
 func (p *Planner) doubtFullLoad(plan *Plan, t fsm.BackfillTime, params map[string]string) {
-	if fsm.LacksLastSuccess(p.View, plan.Job, t, params) {
+	if run := fsm.LoadsOfNewRun(p.View, plan.Job, t, params); run != nil && run.SuccessUnknown {
 		plan.doubt(model.DoubtFullLoad, p.text("no success before that time is known, and later times have been loaded, so a run would load all data again"))
 	}
 }
@@ -24,7 +24,7 @@ func (p *Planner) doubtFullLoad(plan *Plan, t fsm.BackfillTime, params map[strin
 // doubtLoads adds a doubt if a run would load a period that a later run has loaded. runs reports whether a task would run, and
 // is nil for a new run.
 func (p *Planner) doubtLoads(plan *Plan, run *model.Run, version *model.JobVersion, runs func(task string) bool) {
-	if run.Again {
+	if run.Again || run.Part != nil { // a person has asked to repeat these loads
 		return
 	}
 	steps := p.repeatedLoads(run, version)

@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -48,5 +49,26 @@ func (p *Planner) doubtLateSuccess(plan *Plan, runs func(task string) bool) {
 	if len(tasks) > 0 {
 		plan.mayBeDone = slices.Compact(tasks)
 		plan.doubt(model.DoubtRepeats, p.text("a lost node has reported a success of task %s that did not count", tasks[0]))
+	}
+}
+
+// doubtChosenNodes adds a doubt if a person has run the job on chosen nodes since the plan's run failed on some. That is all
+// that a runner can do about a failure. runs is as for doubtLateSuccess.
+func (p *Planner) doubtChosenNodes(plan *Plan, runs func(task string) bool) {
+	run := plan.run
+	if version := p.View.Version(plan.Job, run.Version); version == nil || !version.Outline().PerNode {
+		return
+	}
+	for _, other := range p.startedRuns(plan.Job) {
+		if other.Selection == nil || other.State != model.RunSucceeded || other.CreateIndex < run.ModifyIndex || !maps.Equal(other.Params, run.Params) {
+			continue
+		}
+		for rt := range p.View.Tasks(run.ID) {
+			if rt.State == model.TaskFailed && p.View.TaskSpec(run, rt.Name).Shards.ForEachNode() && (runs == nil || runs(rt.Name)) {
+				plan.mayBeDone = []string{rt.Name}
+				plan.doubt(model.DoubtRepeats, p.text("run %s has since done task %s on chosen nodes, where it may run again", other.ID, rt.Name))
+				return
+			}
+		}
 	}
 }

@@ -51,6 +51,7 @@ func (p *Planner) resume(run *model.Run, r Retry) (*Plan, error) {
 	s.doubtDefaults()
 	p.doubtLoads(s.plan, run, version, s.runs)
 	p.doubtLateSuccess(s.plan, s.runs)
+	p.doubtChosenNodes(s.plan, s.runs)
 	if !slices.ContainsFunc(p.View.SkippedOwed(run), func(name string) bool { return slices.Contains(r.MarkDone, name) }) {
 		p.doubtSkipped(s.plan)
 	}

@@ -83,7 +83,7 @@ func (p *Planner) repeat(run *model.Run, current *model.JobVersion) *Plan {
 		return nil
 	}
 	plan := &Plan{Job: run.JobKey(), run: run, hasWork: true}
-	if t := run.FireTime(); t != 0 {
+	if t := run.FireTime(); t != 0 && run.Part == nil {
 		p.doubtFullLoad(plan, fsm.BackfillTime{Time: t, Jitter: run.Jitter}, p.newRunLike(run, current).Params)
 	}
 	return plan

@@ -130,6 +130,7 @@ func (p *Planner) newRun(t Time, params map[string]string, r Request) *Plan {
 	if plan.run != nil {
 		p.doubtSkipped(plan)
 		p.doubtLateSuccess(plan, nil)
+		p.doubtChosenNodes(plan, nil)
 	}
 	if !fsm.AsksToRepeat(p.View, t.Row, t.Requested) {
 		run := &model.Run{Namespace: t.Job.Namespace, Job: t.Job.Name, Version: current.Version, For: t.Due.Time, Jitter: t.Due.Jitter}
@@ -172,6 +173,12 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 		Job: key, Due: fsm.BackfillTime{Time: b.Time, Jitter: b.Jitter, Schedules: b.Schedules},
 		Row: cmp.Or(p.View.Fire(key, b.Time), p.View.Fire(key, b.Row)), Requested: b,
 	}
+	cmd := &fsm.DecideQueuedTime{At: p.Now, Job: key, Time: b.Time, Version: p.View.Job(key).Version, Latest: fsm.LatestRun(p.View.Fire(key, b.Time), b)}
+	if b.RepeatsPart() {
+		cmd.Part = p.queuedPart(t, b)
+		cmd.Drop = cmd.Part == nil
+		return cmd
+	}
 	plan := p.makeUp(t, Request{Answer: *cmp.Or(b.Answer, &model.Answer{})})
 	if b.Answer == nil && b.Resumes { // the request is from before there were questions, and its preview has promised a resume
 		plan.Doubts = plan.Without(model.DoubtOtherRun, model.DoubtFailedAgain)
@@ -179,9 +186,18 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 			plan.Basis = nil
 		}
 	}
-	cmd := &fsm.DecideQueuedTime{At: p.Now, Job: key, Time: b.Time, Version: p.View.Job(key).Version, Latest: fsm.LatestRun(p.View.Fire(key, b.Time), b)}
 	if cmd.Drop = plan.Covered || len(plan.Doubts) > 0; !cmd.Drop {
 		cmd.Resume, cmd.Basis = plan.Resume, plan.Basis
 	}
 	return cmd
+}
+
+// queuedPart returns the part for a queued time, or nil if it can no longer run alone.
+func (p *Planner) queuedPart(t Time, b *model.Backfill) *fsm.PlannedPart {
+	if fsm.LatestRun(t.Row, b).RunID == "" { // the request has found its success in the archive
+		part, _ := p.PartOfRun(t.Job, nil, model.RunPart{Tasks: b.Answer.FromTasks})
+		return part
+	}
+	part, _ := p.PartOfTime(t, b.Answer.FromTasks) // the preview of a new request gives the reason
+	return part
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -141,6 +142,10 @@ func (s *State) RepeatCommand(r *model.Run) string {
 	}
 	if r.Selection != nil {
 		params += " " + input.ShellWords(selectionFlags(r.Selection.Chosen())...)
+	}
+	if r.Part != nil && r.Side {
+		flag := map[bool]string{false: " --from-task ", true: " --task "}[r.Part.Only]
+		params += flag + strings.Join(r.Part.Tasks, flag)
 	}
 	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
 	if at != 0 && r.State.Ended() && r.State != model.RunSucceeded && !r.Side && !r.ParamsGiven { // the time may be done by now

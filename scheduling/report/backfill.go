@@ -150,6 +150,11 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	if err != nil {
 		return nil, err
 	}
+	if req.Again && len(req.Answer.FromTasks) > 0 {
+		if err := cmp.Or(s.LatestVersion(key).CheckTasks(req.Answer.FromTasks), s.keepTimesOfPart(job, req)); err != nil {
+			return nil, err
+		}
+	}
 	p := &makeUpPlanner{
 		pastState: &pastState{state: s, memory: s, knowsRestore: map[model.JobKey]bool{}}, MakeUpRequest: req, verb: "backfill",
 		redo: s.redoPlanner(), plan: pastTimesByJob{key: job}, found: map[model.JobKey][]undoneTime{},
@@ -162,7 +167,11 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 		}
 		return !hasRun && !req.Again
 	})
-	return p.finish(nil, false)
+	plan, err := p.finish(nil, false)
+	if err == nil && req.Again {
+		s.limitWindows(job, req)
+	}
+	return plan, err
 }
 
 // timesToBackfill returns the times for ToBackfill, before they are planned.

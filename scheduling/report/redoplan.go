@@ -56,11 +56,14 @@ func (s *State) pastTime(key model.JobKey, t fsm.BackfillTime) (*pastState, undo
 	return past, found
 }
 
-// checkRunForTime refuses a new run for a past time of a job if the planner has doubts about it. It adds the basis of that
+// CheckRunForTime refuses a new run for a past time of a job if the planner has doubts about it. It adds the basis of that
 // decision to the command.
-func (s *State) checkRunForTime(cmd *fsm.StartRun) error {
-	if cmd.Again || cmd.Selection != nil {
+func (s *State) CheckRunForTime(cmd *fsm.StartRun) error {
+	if cmd.For == nil || cmd.Again || cmd.Selection != nil {
 		return nil
+	}
+	if cmd.Part != nil {
+		return s.checkLoadsOfPart(cmd)
 	}
 	past, t := s.pastTime(cmd.Job, *cmd.For)
 	t.Schedules = cmd.Schedules
@@ -78,6 +81,24 @@ func (s *State) checkRunForTime(cmd *fsm.StartRun) error {
 	}
 	return model.Reason("needs_again").Errorf("%w: job %s was not started for %s, because %s; to run every task anyway, add --again%s",
 		model.ErrConflict, cmd.Job, cmd.Time.Seconds(), doubts[0].Text, missing)
+}
+
+// checkLoadsOfPart refuses to repeat a part of a time if one of its tasks would load all data again.
+func (s *State) checkLoadsOfPart(cmd *fsm.StartRun) error {
+	t := *cmd.For
+	t.Schedules = cmd.Schedules
+	run := fsm.LoadsOfNewRun(s.View, cmd.Job, t, cmd.Params)
+	if run == nil {
+		return nil
+	}
+	spec := s.Version(cmd.Job, cmd.Version).Spec()
+	selected, _ := cmd.Part.Selected(spec)
+	for _, reader := range model.LoadsOf(spec, model.IsSuccessReference).Readers {
+		if selected[reader.Name] && run.SuccessUnknown {
+			return fmt.Errorf(`%w: %w, which "rota backfill" accepts together with --from-task`, model.ErrConflict, run.UnknownSuccessError())
+		}
+	}
+	return nil
 }
 
 // Refusal returns the error for a retry whose doubts have not been answered, or nil if it has none.

@@ -11,14 +11,12 @@ import (
 )
 
 // SetTimeOfRun completes the command for a run that a person has given its run.time. If that is one of the job's times, the
-// run gets the params of that time, and counts for it unless it lies in the future. It is refused if it would repeat
-// the work of that time without [fsm.StartRun.Again].
+// run gets the params of that time, and counts for it unless it lies in the future.
 //
 // dayEnd is set if the person has named a date, which begins at cmd.Time. The run is then for the job's time on that day.
 func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	version := s.Version(cmd.Job, cmd.Version)
 	table := timetable(version, cronspec.Unbounded)
-	memory := s
 	if len(version.Spec().After) > 0 { // only the ledger knows a follower's times
 		named := model.Range{From: cmd.Time, To: max(dayEnd, cmd.Time.Add(model.LateAfter))}
 		s = s.withPastTimes(catalog.FireQuery{Jobs: selectorOf(cmd.Job), Range: named}, maxNested).state
@@ -41,7 +39,6 @@ func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	if t.Time != 0 && t.Time <= cmd.At {
 		t.Row = cmp.Or(s.FireCovering(cmd.Job, t.Time), &model.Fire{}).ScheduledAt
 		cmd.For = &t
-		return memory.checkRunForTime(cmd)
 	}
 	return nil
 }

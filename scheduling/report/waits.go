@@ -125,7 +125,7 @@ func (e *explanation) pausedCall(s *model.Shard) {
 func (e *explanation) skippedTasks(r *model.Run) {
 	spec, listed := e.state.Spec(r), 0
 	for rt := range e.state.Tasks(r.ID) {
-		if rt.State != model.TaskSkipped || spec == nil || rt.Reason == "" {
+		if rt.State != model.TaskSkipped || rt.Omitted != "" || spec == nil || rt.Reason == "" {
 			continue
 		}
 		if t := spec.Task(rt.Name); t == nil || t.When == "" && t.ExitCodes == nil {

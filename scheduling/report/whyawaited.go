@@ -38,7 +38,7 @@ func (s *State) isWaitRepaired(task *model.Task, runID string) bool {
 		return false
 	}
 	if rt := v.Task(deciding.ID, task.Other.Task); rt != nil {
-		return !rt.State.Ended() || rt.State == model.TaskSucceeded
+		return !rt.State.Ended() || rt.ForDependents() == model.TaskSucceeded
 	}
 	return task.Other.Task == "" && (!deciding.State.Ended() || deciding.State == model.RunSucceeded)
 }

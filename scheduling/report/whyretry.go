@@ -69,17 +69,17 @@ func (e *explanation) suggestRetry(r *model.Run) {
 // suggestAwaitedFirst gives the advice for the run that a failed run has waited for, if that one has not succeeded either. It
 // reports whether that is so, in which case a retry of r would fail at once.
 func (e *explanation) suggestAwaitedFirst(r *model.Run) bool {
-	s := e.state.Culprit(r)
-	if s == nil || !s.Wait.Is(model.WaitRun) || model.IsForeign(s.Wait.Job) || e.depth >= maxChain {
+	if !r.Failure.Is(model.CauseOtherJob) || e.depth >= maxChain {
 		return false
 	}
-	var awaited *model.Run
-	for other := range e.state.Runs(model.JobKey{Namespace: r.Namespace, Name: s.Wait.Job}) {
-		if other.RunTime() == s.Wait.Time && fsm.Supersedes(other, awaited) {
-			awaited = other
-		}
+	t := e.state.TaskSpec(r, r.Failure.Task)
+	if t == nil || !t.AwaitsRun() || model.IsForeign(t.Other.Job) || e.state.UpstreamJob(r.Namespace, t.Other.Job) == nil || e.state.isWaitRepaired(t, r.ID) {
+		return false
 	}
-	if awaited == nil || !e.needsRetry(awaited) || s.Wait.Task != "" && !cmp.Or(e.state.Task(awaited.ID, s.Wait.Task), &model.RunTask{}).State.Failed() {
+	other := e.state.UpstreamVersion(r.Namespace, t.Other.Job).Spec()
+	at, err := e.state.awaitedTime(t, r, other)
+	awaited := e.state.RunFor(other.Key(), at)
+	if err != nil || awaited == nil || !e.needsRetry(awaited) {
 		return false
 	}
 	chain := e.about(e.state.Catalog().Job(awaited.JobKey()))

@@ -245,6 +245,8 @@ func (e *explanation) failure(r *model.Run) {
 	switch {
 	case r.Idle:
 		e.line("All its tasks were skipped, so it starts no follower and does not show that a failure is fixed")
+	case r.State == model.RunSucceeded && r.Side && r.Part != nil:
+		e.line("It is a side run of some tasks, so it starts no follower and does not count for the regular work")
 	case r.State == model.RunSucceeded && r.Side:
 		e.line("It is a side run with other params or nodes, so it starts no follower and does not count for the regular work")
 	case r.State == model.RunSucceeded:

@@ -94,6 +94,7 @@ func (d *described) decideAndRetry(client *api.Client) {
 	d.call("POST", "/v1/runs/"+id+"/retry", `{"update": true, "from_tasks": ["main"]}`, asJSON)
 	decide("approve")
 	d.call("POST", "/v1/jobs/greet/run", `{"at": "1h", "time": "2026-03-01"}`, asJSON)
+	d.call("POST", "/v1/jobs/greet/run/plan", `{"tasks": ["main"]}`, asJSON)
 }
 
 // TestAnswersAreAsDescribed asks a real agent everything that can be asked with GET, after a few

@@ -11,7 +11,7 @@ var loadMutants = []mutant{
 	{
 		name: "side-run-moves-load", breaks: "a side run advances run.last_success.",
 		promise: "a side run changes nothing for the regular work.",
-		edits:   []edit{{"fsm/run_lastsuccess.go", `return r.Side || r.SkippedLoad`, `return r.SkippedLoad`}},
+		edits:   []edit{{"fsm/run_lastsuccess.go", `return r.Side || r.Part != nil`, `return r.Part != nil`}},
 		test:    "^TestASideRunMovesOnlyTheValuesOfItsOwnParams$", in: "./fsm",
 	},
 	{

@@ -99,6 +99,8 @@ type BackfilledJob struct {
 	Last model.Time `json:"last"`
 	// Note explains why some of the times cannot run, either now or at all, or warns that they may have run.
 	Note string `json:"note,omitempty"`
+	// Part lists the tasks that run for each time, if a backfill has the parameter again together with from_tasks.
+	Part *model.RetryPlan `json:"part,omitempty"`
 	// Excluded counts the times that a backfill does not run because the job's schedules exclude them. They are not
 	// included in left_out.
 	Excluded ExcludedTimes `json:"excluded,omitzero"`
@@ -181,7 +183,7 @@ type BackfillRequest struct {
 	Again, Failed bool
 	// Params are given to each run.
 	Params map[string]string
-	// Answer is as in [HealRequest].
+	// Answer is as in [HealRequest]. With Again and without Failed, its tasks and their dependents are the only ones that run.
 	Answer model.Answer
 }
 

@@ -242,6 +242,9 @@ type RunOptions struct {
 	Again bool `json:"again,omitempty"`
 	// Nodes has the meaning of the same field of [StartRun].
 	Nodes *model.NodeSelection `json:"nodes,omitempty"`
+	// FromTasks and Tasks have the meaning of the same fields of [StartRun].
+	FromTasks []string `json:"from_tasks,omitempty"`
+	Tasks     []string `json:"tasks,omitempty"`
 	// IdempotencyKey makes the request safe to repeat: the same key returns the same run.
 	IdempotencyKey string `json:"-"`
 }
@@ -252,10 +255,15 @@ func (c *Client) StartRun(ctx context.Context, key model.JobKey, o RunOptions) (
 	if o.IdempotencyKey != "" {
 		r.header[HeaderIdempotencyKey] = []string{o.IdempotencyKey}
 	}
-	if len(o.Params) > 0 || o.Time != "" || o.At != "" || o.Nodes != nil {
+	if len(o.Params) > 0 || o.Time != "" || o.At != "" || o.Nodes != nil || len(o.FromTasks)+len(o.Tasks) > 0 {
 		return writeJSON[Run](ctx, c, r, o)
 	}
 	return write[Run](ctx, c, r)
+}
+
+// PlanRun returns the tasks that [Client.StartRun] would run for options that choose some, and changes nothing.
+func (c *Client) PlanRun(ctx context.Context, key model.JobKey, o RunOptions) (model.RetryPlan, error) {
+	return writeJSON[model.RetryPlan](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/run/plan", query: jobQuery(key)}, o)
 }
 
 // Fires lists the fires of a job with their outcomes, newest first.

@@ -95,8 +95,9 @@ type RetryRun struct {
 	// Keep continues the run although there are doubts about the results that it keeps. Without it or from_tasks, such a
 	// request is refused with the reason needs_answer, and the plan of the retry has the question.
 	Keep bool `json:"keep,omitempty"`
-	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. It
-	// cannot be combined with latest.
+	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. If the
+	// run has succeeded, they run in a new run of the job's current version, which the response has. It cannot be combined
+	// with latest.
 	FromTasks []string `json:"from_tasks,omitempty"`
 	// MarkDone names at most 100 tasks that succeed without running, because a person has done their work. The request
 	// is refused if that would pass an approval, or if their output is needed. It cannot be combined with latest.

@@ -322,12 +322,18 @@ type StartRun struct {
 	// Time is the run's run.time: RFC 3339, a date or a time in the job's time zone, or a duration before now. By
 	// default it is the time at which the run is to start.
 	Time string `json:"time,omitempty"`
-	// Again allows a run for an old time whose last success is no longer known. The run then gets an empty value.
+	// Again allows a run for a past time that repeats work or a load. If the last success is no longer known, the run gets an
+	// empty value.
 	Again bool `json:"again,omitempty"`
 	// At delays the run until a future time: RFC 3339, a date or a time in the job's time zone, or a duration from now.
 	At string `json:"at,omitempty"`
 	// Nodes limits the run to some of the nodes that the job may use. In a job that starts by itself, such a run is a side run.
 	Nodes *model.NodeSelection `json:"nodes,omitempty"`
+	// FromTasks starts a side run of at most 100 tasks and their dependents. The outputs of other tasks come from the job's last
+	// success. It requires an operator.
+	FromTasks []string `json:"from_tasks,omitempty"`
+	// Tasks is like from_tasks, but without the dependents.
+	Tasks []string `json:"tasks,omitempty"`
 }
 
 // Health is the response of a successful liveness or readiness check.

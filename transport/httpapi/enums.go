@@ -96,6 +96,7 @@ var fieldEnums = map[string][]string{
 	"model.Hours.days":            model.Weekdays(),
 	"model.ImportNote.level":      {"warning", "partial", "paused", "left_out"},
 	"model.JobSpec.after_when":    model.Choices("after_when"),
+	"model.RunTask.omitted":       {string(model.TaskSucceeded), string(model.TaskSkipped)},
 	"model.JobSpec.make_up":       model.Choices("make_up"),
 	"model.JobSpec.overlap":       model.OverlapPolicies(),
 	"model.JobSpec.region_policy": model.Choices("region_policy"),

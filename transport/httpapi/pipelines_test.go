@@ -60,6 +60,7 @@ func (w *world) decideAndPlan(succeed func(method, path string, body any) *httpt
 	rejected, approved := w.approvalRun(78), w.approvalRun(79)
 	succeed("POST", "/v1/runs/"+rejected+"/tasks/main/reject", api.Decision{Comment: "no"})
 	succeed("POST", "/v1/runs/"+rejected+"/retry/plan", api.RetryRun{Update: true})
+	succeed("POST", "/v1/jobs/"+w.store.Read().Run(rejected).Job+"/run/plan", api.StartRun{Tasks: []string{"main"}})
 	succeed("POST", "/v1/runs/"+approved+"/tasks/main/approve", nil)
 }
 

@@ -95,6 +95,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List the nodes on which a command would run. Nothing is changed", "namespace", jsonBody[api.RunCommand](), jsonBody[api.RunNodes]()}},
 		{"POST", "/v1/jobs/{name}/run", auth.Runners, p.WriteOften(auth.OfRunnableJob(a.runs.StartRun)),
 			about{"Start a run, now or at a later time. This requires an operator, or a runner of the job", "namespace " + runs.IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
+		{"POST", "/v1/jobs/{name}/run/plan", auth.Operators, p.Write(auth.OfJob(a.runs.PlanRun)),
+			about{"List the tasks that a run of some tasks would run. Nothing is changed", "namespace", jsonBody[api.StartRun](), jsonBody[model.RetryPlan]()}},
 		{"POST", "/v1/jobs/{name}/call", auth.Callers, p.WriteOften(a.runs.CallJob),
 			about{"Start a run through the job's call trigger. The fields of the body, which may be JSON or a form, are the run's parameters. " +
 				"In place of a token, a call may have the header X-Hub-Signature-256 or X-Gitea-Signature, if the trigger has a secret. " +

@@ -21,6 +21,7 @@ var chineseRedo = Locale{
 	"other runs may have run since, and replaced the results of task %s":       "此后可能有其他运行执行过，并替换了任务 %s 的结果",
 	"the work that has succeeded in task %s would run again":                   "任务 %s 中已成功的工作会再次运行",
 	"task %s is new, and may repeat the work of the removed task %s":           "任务 %s 是新增的，可能重复已移除的任务 %s 的工作",
+	"run %s has since done task %s on chosen nodes, where it may run again":    "此后运行 %s 已在所选节点上完成任务 %s，它可能在这些节点上再次运行",
 	"in the called job %s, %s":                                                 "在被调用的作业 %s 中，%s",
 
 	"the run for an earlier time goes first, and may replace the results of task %s":                             "更早时间的运行会先执行，可能替换任务 %s 的结果",
@@ -58,6 +59,10 @@ var chineseRedo = Locale{
 	`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`: "" +
 		`如果每次运行都会完成所有未完成的工作（例如同步），请添加 make_up = "next_run"。之后的成功就会覆盖这类时间。`,
 
-	"First repair run %s of job %s, for which it has waited. Then retry run %s": "请先修复它所等待的作业 %[2]s 的运行 %[1]s，然后重试运行 %[3]s",
-	"A later run has done its work":                                             "之后的运行已完成它的工作",
+	"First repair run %s of job %s, for which it has waited. Then retry run %s":                           "请先修复它所等待的作业 %[2]s 的运行 %[1]s，然后重试运行 %[3]s",
+	"It is a side run of some tasks, so it starts no follower and does not count for the regular work":    "它是只包含部分任务的旁路运行，因此不会启动下游作业，也不计入常规工作",
+	"times whose other tasks have not succeeded are left out: make them up with heal or a plain backfill": "其他任务尚未成功的时间已被排除；请用 heal 或普通的 backfill 补跑",
+	"loads ALL data up to %s, because no success before the first time is known":                          "将加载 %s 之前的全部数据，因为第一个时间之前没有已知的成功",
+	"loads the data from %s to %s":  "将加载从 %s 到 %s 的数据",
+	"A later run has done its work": "之后的运行已完成它的工作",
 }

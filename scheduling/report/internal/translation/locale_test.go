@@ -34,6 +34,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 	health, _ := filepath.Glob("../../health/*.go")
 	why, _ := filepath.Glob("../../why*.go")
 	redo, _ := filepath.Glob("../../../redo/*.go")
+	redo = slices.DeleteFunc(redo, func(name string) bool { return filepath.Base(name) == "part.go" }) // errors, and reasons like a retry's
 	literals := map[string]bool{}
 	(&model.Undone{Failed: 1, Cancelled: 1, Missed: 1, Queued: 1}).Describe(func(format string, _ ...any) string {
 		literals[format] = true
@@ -42,7 +43,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
 	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
 	makeUps := []string{
-		"../../healundone.go", "../../backfill.go", "../../makeupplan.go", "../../redoplan.go", "../../followertimes.go", "../../scheduleparams.go", "../../pasttimes.go",
+		"../../healundone.go", "../../backfill.go", "../../makeupplan.go", "../../backfillagain.go", "../../redoplan.go", "../../followertimes.go", "../../scheduleparams.go", "../../pasttimes.go",
 	}
 	for _, name := range slices.Concat(health, why, redo, makeUps, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
 		if strings.HasSuffix(name, "_test.go") {

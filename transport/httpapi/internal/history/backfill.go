@@ -30,6 +30,8 @@ type backfillRequest struct {
 	times   report.MakeUpRequest
 	command fsm.QueueBackfills
 	answer  api.Backfilled
+	// mayRepeatPart is set if again and from_tasks together repeat a part of each time.
+	mayRepeatPart bool
 }
 
 func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool) (*backfillRequest, error) {
@@ -96,8 +98,8 @@ func (req *backfillRequest) takeAnswer(answer model.Answer) (err error) {
 	if answer.FromTasks, err = decode.TaskNames("from_tasks", answer.FromTasks); err != nil {
 		return err
 	}
-	if req.times.Again && !answer.IsZero() {
-		return respond.BadRequest("again gives each time a new run, so it cannot be combined with keep or from_tasks")
+	if req.times.Again && (answer.Keep || len(answer.FromTasks) > 0 && !req.mayRepeatPart) {
+		return respond.BadRequest("again gives each time a new run, so it cannot be combined with keep, and with from_tasks only in a backfill without failed")
 	}
 	if req.times.Answer = answer; !answer.IsZero() || req.state.Settings().Supports(model.FeaturePlannedRedo) {
 		req.command.Answer = &answer
@@ -124,6 +126,7 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	if err := cmp.Or(badFailed, err); err != nil {
 		return err
 	}
+	req.mayRepeatPart = !failed
 	params, err := req.giveParams(r, key)
 	if err != nil {
 		return err
@@ -131,8 +134,8 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	req.command.Again, req.command.Failed = req.times.Again || failed, failed
 	req.times.Jobs, req.times.Params = model.Selector{Namespace: key.Namespace, Name: key.Name}, params
 	var plan *report.MakeUps
-	if len(req.times.Answer.FromTasks) > 0 && (!failed || len(params) > 0) {
-		err = respond.BadRequest("from_tasks continues failed runs, so it requires failed, and cannot be combined with params")
+	if len(req.times.Answer.FromTasks) > 0 && (!req.command.Again || len(params) > 0) {
+		err = respond.BadRequest("from_tasks concerns times that have had a run, so it requires again or failed, and cannot be combined with params")
 	} else if failed {
 		plan, err = req.state.ToRepeat(req.times, req.command.Parallel)
 		req.answer.NotIncluded = req.state.CountUndone(req.times.Jobs, req.times.Range, model.UndoneCancelled)

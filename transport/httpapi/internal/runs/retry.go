@@ -31,6 +31,11 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 	if body.Latest {
 		return a.retryLatest(w, r)
 	}
+	if request, params, err := a.partOfSuccess(r, body); err != nil {
+		return err
+	} else if request.part != nil {
+		return a.serveRun(w, r, request, params, http.StatusOK)
+	}
 	_, plan, err := a.planRetry(r, body)
 	switch {
 	case err != nil:
@@ -111,6 +116,11 @@ func (a *API) PlanRetry(w http.ResponseWriter, r *http.Request) error {
 	}
 	if body.Latest {
 		return respond.BadRequest("latest starts a new run in which every task runs, so it has no plan")
+	}
+	if request, params, err := a.partOfSuccess(r, body); err != nil {
+		return err
+	} else if request.part != nil {
+		return a.describePart(w, r, request, params)
 	}
 	steps, plan, err := a.planRetry(r, body)
 	if err != nil {

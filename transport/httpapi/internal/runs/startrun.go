@@ -29,25 +29,32 @@ const maxIdempotencyKey = 256
 
 // StartRun serves POST /v1/jobs/{name}/run.
 func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
+	request, params, err := a.decodeStart(r, key)
+	if err != nil {
+		return err
+	}
+	return a.serveRun(w, r, request, params, http.StatusCreated)
+}
+
+func (a *API) decodeStart(r *http.Request, key model.JobKey) (runRequest, paramSource, error) {
 	var body api.StartRun
 	if err := decode.Body(r, &body); err != nil {
-		return err
+		return runRequest{}, nil, err
 	}
-	given, err := decode.Params(body.Params)
+	given, badParams := decode.Params(body.Params)
+	nodes, badNodes := decode.NodeSelection(body.Nodes)
+	part, badPart := partOf(&body)
+	request := runRequest{StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At, nodes: nodes, part: part}
+	return request, func(*model.JobSpec) (map[string]string, error) { return given, nil }, cmp.Or(badParams, badNodes, badPart, a.limitRunner(r, key, &body))
+}
+
+// serveRun starts a run, and answers with it.
+func (a *API) serveRun(w http.ResponseWriter, r *http.Request, request runRequest, params paramSource, status int) error {
+	started, err := a.awaitRun(r, request, params)
 	if err != nil {
 		return err
 	}
-	nodes, err := decode.NodeSelection(body.Nodes)
-	if err = cmp.Or(err, a.limitRunner(r, key, &body)); err != nil {
-		return err
-	}
-	started, err := a.awaitRun(r, runRequest{
-		StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At, nodes: nodes,
-	}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
-	if err != nil {
-		return err
-	}
-	return started.answer(w, a.Store.Read(), http.StatusCreated)
+	return started.answer(w, a.Store.Read(), status)
 }
 
 // limitRunner refuses what only an operator may ask of a job. It also makes the idempotency key of a runner its own, so that
@@ -59,6 +66,8 @@ func (a *API) limitRunner(r *http.Request, key model.JobKey, body *api.StartRun)
 		return nil
 	case body.Time != "" || body.Again:
 		return respond.Forbidden("%s is a runner of job %s, and only an operator may run it for another time", caller.Subject(), key)
+	case len(body.FromTasks)+len(body.Tasks) > 0:
+		return respond.Forbidden("%s is a runner of job %s, and only an operator may run a part of it", caller.Subject(), key)
 	case job != nil && job.Idle():
 		return model.Reason("job_idle").Errorf("%w: job %s is paused or in shadow mode, so only an operator may start it: ask the job's owners", model.ErrConflict, key)
 	}
@@ -78,6 +87,8 @@ type runRequest struct {
 	dayEnd model.Time
 	// nodes limits the run to some nodes. It may be nil.
 	nodes *model.NodeSelection
+	// part limits the run to some tasks. It may be nil.
+	part *partRequest
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -95,13 +106,12 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}, nodes: old.Selection.Chosen()}
-	started, err := a.awaitRun(r, request, func(spec *model.JobSpec) (map[string]string, error) {
-		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
-	})
-	if err != nil {
-		return err
+	if old.Part != nil {
+		request.part = &partRequest{RunPart: *old.Part, repeats: old}
 	}
-	return started.answer(w, a.Store.Read(), http.StatusOK)
+	return a.serveRun(w, r, request, func(spec *model.JobSpec) (map[string]string, error) {
+		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
+	}, http.StatusOK)
 }
 
 // startedRun is the result of a request for a run.
@@ -161,6 +171,9 @@ func checkSameRequest(v *fsm.View, run *model.Run, cmd *runRequest, params param
 	if !cmd.nodes.Equal(run.Selection.Chosen()) {
 		return reused("is for other nodes")
 	}
+	if !cmd.part.isThatOf(run) {
+		return reused("is for other tasks")
+	}
 	if !cmd.isForTimeOf(v, run) {
 		return reused("is for another time")
 	}
@@ -207,24 +220,9 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		if err != nil {
 			return nil, 0, err
 		}
-		cmd := new(request.StartRun)
-		cmd.At, cmd.ID = at, id
-		if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
+		cmd, err := a.commandFor(r, v, &request, params, id, at)
+		if err != nil {
 			return nil, 0, err
-		}
-		if err := cmp.Or(request.setTimes(v, cmd), request.selectNodes(v, cmd)); err != nil {
-			return nil, 0, err
-		}
-		if cmd.Time != 0 {
-			if err := a.Lookup.State(v).SetTimeOfRun(cmd, request.dayEnd); err != nil {
-				return nil, 0, err
-			}
-		}
-		if cmd.RetryOf != "" {
-			cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))
-			if err != nil {
-				return nil, 0, err
-			}
 		}
 		if err := v.SealStart(cmd); err != nil {
 			return nil, 0, err
@@ -235,6 +233,31 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		}
 	}
 	return nil, 0, fmt.Errorf("%w: job %s kept changing while its run was being started: repeat the request", model.ErrConflict, key)
+}
+
+// commandFor checks a request against the state v, and returns its command.
+func (a *API) commandFor(r *http.Request, v *fsm.View, request *runRequest, params paramSource, id string, at model.Time) (cmd *fsm.StartRun, err error) {
+	cmd = new(request.StartRun)
+	cmd.At, cmd.ID = at, id
+	if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(request.setTimes(v, cmd), request.selectNodes(v, cmd)); err != nil {
+		return nil, err
+	}
+	switch {
+	case cmd.Time != 0:
+		err = a.Lookup.State(v).SetTimeOfRun(cmd, request.dayEnd)
+	case cmd.RetryOf != "":
+		cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))
+	}
+	if err == nil {
+		err = request.part.plan(v, cmd)
+	}
+	if err == nil && cmd.For != nil {
+		err = a.Lookup.State(v).CheckRunForTime(cmd)
+	}
+	return cmd, err
 }
 
 // checkRun gives a command its params, having checked them, and the version of its job that they were checked against.

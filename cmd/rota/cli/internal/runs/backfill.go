@@ -49,6 +49,9 @@ func backfillCommand(a *app.App) *cobra.Command {
 before the job or its schedule existed. Times that not_before, not_after, a blackout or only_on
 excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
+--again also repeats the times that have had a run. With --from-task, it repeats only that task and
+its dependents. An incremental load then covers the whole period, beginning no later than --from.
+
 --failed makes up only the times whose latest run failed, as heal does with --undone, and does
 not require --from. With --again, each of them gets a new run that repeats every task. For one
 run, use "rota retry"; for a time at which the job was not due, use "rota run --time".
@@ -77,7 +80,7 @@ states.` + queueHelp,
 			case cancel || options.From == "" && !failed:
 				return app.Usagef(cmd, "specify --from or --failed, or use --cancel without other flags")
 			}
-			if err := checkAnswer(cmd, answer, again); err != nil {
+			if err := checkAnswer(cmd, answer, again, !failed); err != nil {
 				return err
 			}
 			return backfill(a, cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed, Answer: answer}, params)
@@ -199,6 +202,10 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 				render.TimeCell(j.First, a.Now()), render.TimeCell(j.Last, a.Now()), render.Text(j.Note))
 		}
 		w.Table(t)
+		if part := done.Jobs[0].Part; part != nil && done.DryRun {
+			fmt.Fprintln(w)
+			writePart(w, part)
+		}
 		writeUndoneTimes(a, w, done)
 	})
 }

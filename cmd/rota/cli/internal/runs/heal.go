@@ -92,7 +92,7 @@ func (f *healFlags) check(cmd *cobra.Command, args []string) error {
 	case len(f.Answer.FromTasks) > 0 && len(args) == 0:
 		return app.Usagef(cmd, "--from-task names a task of one job: add JOB")
 	}
-	return checkAnswer(cmd, f.Answer, f.Again)
+	return checkAnswer(cmd, f.Answer, f.Again, false)
 }
 
 func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {

@@ -18,15 +18,15 @@ const maxPrintedQuestions = 10
 // answerFlags adds the flags with which heal and backfill continue runs despite doubts.
 func answerFlags(cmd *cobra.Command, answer *model.Answer) {
 	cmd.Flags().BoolVar(&answer.Keep, "keep", false, "answer a question: keep what has succeeded, and run only the rest")
-	cmd.Flags().StringArrayVar(&answer.FromTasks, "from-task", nil, "answer a question: also repeat this `TASK` and the tasks that follow it; may be repeated")
+	cmd.Flags().StringArrayVar(&answer.FromTasks, "from-task", nil, "repeat this `TASK` and the tasks that follow it, and keep other work that has succeeded; may be repeated")
 }
 
-// checkAnswer refuses flags that contradict each other.
-func checkAnswer(cmd *cobra.Command, answer model.Answer, again bool) error {
+// checkAnswer refuses flags that contradict each other. allowsPart is set if --again and --from-task may repeat a part together.
+func checkAnswer(cmd *cobra.Command, answer model.Answer, again, allowsPart bool) error {
 	switch {
 	case slices.Contains(answer.FromTasks, ""):
 		return app.Usagef(cmd, "--from-task requires the name of a task")
-	case again && !answer.IsZero():
+	case again && (answer.Keep || len(answer.FromTasks) > 0 && !allowsPart):
 		return app.Usagef(cmd, "--again repeats everything, so it cannot be combined with --keep or --from-task")
 	}
 	return nil

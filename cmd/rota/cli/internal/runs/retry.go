@@ -35,7 +35,9 @@ called also continues with its current version. To use a parameter's new default
 If the results that would be kept may no longer hold, as after a cleanup or a later run, the
 command prints a question instead. Answer it with --keep, --from-task or --latest.
 
---from-task also repeats a task that succeeded, and every task that follows it.
+--from-task also repeats a task that succeeded, and every task that follows it. If the whole
+run has succeeded, those tasks run in a new run of the current version, which counts for the
+same time.
 
 --mark-done lets a task succeed without running, after you have done its work by hand.
 The mark covers all shards, except that a task with max_failures that has stopped midway
@@ -151,8 +153,12 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		return run, "started as a retry", err
 	}
 	run, err = o.retryTasks(ctx, client, notes, id)
-	if err == nil && run.RetryOf != "" && run.Retries == 0 {
+	switch {
+	case err != nil || run.Retries > 0:
+	case run.RetryOf != "":
 		return run, "started as a retry, as the job's make_up says", nil
+	case run.Part != nil:
+		return run, "started for those tasks", nil
 	}
 	if len(o.MarkDone) > 0 && run.State == model.RunSucceeded {
 		return run, "resumed and has succeeded", err
@@ -214,6 +220,10 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 		if plan.Question != nil {
 			defer writeQuestions(w, plan.Question)
 		}
+		if plan.NewRun && len(plan.Tasks) > 0 {
+			writePart(w, &plan)
+			return
+		}
 		if plan.NewRun {
 			fmt.Fprintf(w, "A new run of version %d would repeat every task of run %s, as the job's make_up says.\n", plan.ToVersion, plan.RunID)
 			return
@@ -223,24 +233,35 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 		} else {
 			fmt.Fprintf(w, "Run %s would continue with version %d instead of %d.\n", plan.RunID, plan.ToVersion, plan.FromVersion)
 		}
-		if plan.NewWorkspace != "" {
-			fmt.Fprintf(w, "It would get an empty workspace: %s\n", describe.Sentence(render.Clean(plan.NewWorkspace)))
-		}
-		fmt.Fprintln(w)
-		t := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
-		for _, task := range plan.Tasks {
-			why := task.Reason
-			if task.Changed && task.Action == model.RetryKeeps {
-				why = describe.Joined(why, "it has changed, and --from-task "+task.Name+" would repeat it")
-			} else if task.Changed && !strings.HasSuffix(why, "changed") {
-				why = describe.Joined(why, "it has changed")
-			}
-			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
-		}
-		w.Table(t)
+		writeSteps(w, &plan)
 		printNotes(w, &plan)
 		printUnstarted(w, &plan, "would pass")
 	})
+}
+
+// writePart prints the plan of a run of some tasks.
+func writePart(w *app.Output, plan *model.RetryPlan) {
+	fmt.Fprintf(w, "A part of version %d runs. Whatever the other tasks have written elsewhere may be gone, or from another run.\n", plan.ToVersion)
+	writeSteps(w, plan)
+}
+
+// writeSteps prints the workspace and the tasks of a plan.
+func writeSteps(w *app.Output, plan *model.RetryPlan) {
+	if plan.NewWorkspace != "" {
+		fmt.Fprintf(w, "It would get an empty workspace: %s\n", describe.Sentence(render.Clean(plan.NewWorkspace)))
+	}
+	fmt.Fprintln(w)
+	t := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
+	for _, task := range plan.Tasks {
+		why := task.Reason
+		if task.Changed && task.Action == model.RetryKeeps {
+			why = describe.Joined(why, "it has changed, and --from-task "+task.Name+" would repeat it")
+		} else if task.Changed && !strings.HasSuffix(why, "changed") {
+			why = describe.Joined(why, "it has changed")
+		}
+		t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
+	}
+	w.Table(t)
 }
 
 // printUnstarted lists the steps of called runs that the marks of a retry pass although they never ran.

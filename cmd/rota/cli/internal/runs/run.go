@@ -24,6 +24,7 @@ type runOptions struct {
 	wait, follow, quiet, raw bool
 	key                      string
 	params, asked            []string
+	tasks, fromTasks         []string
 	again                    bool
 	times                    runTimes
 	nodes                    nodeFlags
@@ -35,6 +36,9 @@ run's output. With --idempotency-key, repeating the command returns the same run
 
 --node and --node-label limit the run to some of the nodes that the job may use. --dry-run lists
 those nodes.
+
+--from-task runs only a task and its dependents, and --task only the named tasks, as a side run. The
+outputs of other tasks come from the job's last success. --dry-run lists what would run.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
 is in the job's time zone. If the job was due then, or once on that date, the run gets the params
@@ -95,6 +99,8 @@ func runCommand(a *app.App) *cobra.Command {
 	flags.StringArrayVar(&o.asked, "ask-param", nil, "prompt for the value of the parameter `NAME` without showing it, or read it from standard input; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
 	flags.StringVar(&o.times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
+	flags.StringArrayVar(&o.fromTasks, "from-task", nil, "run only this `TASK` and the tasks that follow it; may be repeated")
+	flags.StringArrayVar(&o.tasks, "task", nil, "run only this `TASK`; may be repeated")
 	flags.BoolVar(&o.again, "again", false, "with --time, run even if that repeats work that has succeeded, or loads data again")
 	flags.StringVar(&o.times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
 	flags.Var((*input.DurationFlag)(&o.times.in), "in", "start the run after this duration, such as 90m")
@@ -110,19 +116,30 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 	if err := cmp.Or(badParams, badNodes); err != nil {
 		return app.Usage(cmd, err)
 	}
-	if o.nodes.dryRun {
+	isPart := len(o.tasks)+len(o.fromTasks) > 0
+	if len(o.tasks) > 0 && len(o.fromTasks) > 0 {
+		return app.Usagef(cmd, "--task runs only the named tasks, and --from-task also their dependents: use one of them")
+	}
+	if o.nodes.dryRun && !isPart {
 		found, err := client.JobNodes(cmd.Context(), key, nodes)
 		if err != nil {
 			return err
 		}
 		return showRunNodes(a, cmd, found)
 	}
-	request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: o.again, Nodes: nodes}
+	request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: o.again, Nodes: nodes, Tasks: o.tasks, FromTasks: o.fromTasks}
 	if err := o.times.addTo(&request, cmd, client, a.Now()); err != nil {
 		return err
 	}
 	if err := askParams(cmd, o.asked, params); err != nil {
 		return err
+	}
+	if o.nodes.dryRun {
+		plan, err := client.PlanRun(cmd.Context(), key, request)
+		if err != nil {
+			return withParamAdvice(cmd, client, key, err)
+		}
+		return a.Show(cmd, plan, func(w *app.Output) { writePart(w, &plan) })
 	}
 	run, err := client.StartRun(cmd.Context(), key, request)
 	if err != nil {
@@ -139,7 +156,9 @@ func noteWhatCounts(a *app.App, cmd *cobra.Command, run *model.Run) {
 	if run.Selection != nil {
 		noteElsewhere(cmd, run.Selection.Elsewhere)
 	}
-	if run.Side {
+	if run.Side && run.Part != nil {
+		fmt.Fprintln(cmd.ErrOrStderr(), "This is a side run, because it has only some tasks. It starts no follower, and does not count for the job's regular work.")
+	} else if run.Side {
 		fmt.Fprintln(cmd.ErrOrStderr(), "This is a side run, because its params or nodes differ from the regular ones. It starts no follower, and does not count for the job's regular work.")
 	} else if run.For != 0 {
 		fmt.Fprintf(cmd.ErrOrStderr(), "This run counts for the job's time %s.\n", a.FormatTime(run.For))

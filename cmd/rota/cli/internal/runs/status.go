@@ -102,6 +102,9 @@ func (s *runStatus) stateText() string {
 	if reason := s.runReason(); reason != "" {
 		state += ": " + render.Clean(reason)
 	}
+	if r.Part != nil {
+		state += " (only some tasks)"
+	}
 	if r.Side {
 		state += " (side run)"
 	}
