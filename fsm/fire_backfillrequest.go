@@ -36,7 +36,8 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	if row != nil && row.Result != "" && (archived || b.Resumes) && LatestRun(row, b).RunID == row.RunID {
 		// The row is not in memory, or may leave it before the time's turn.
 		b.RunID, b.Result, b.EndedAt, b.Uncounted = row.RunID, row.Result, row.EndedAt, false
-		b.NoWork = row.NoWork || isIndivisible(c.Version(key, row.Version))
+		mayBeUpdated := c.Run(row.RunID) != nil && c.supports(model.FeaturePlannedRedo) // the row keeps the version that was due
+		b.NoWork = row.NoWork || !mayBeUpdated && isIndivisible(c.Version(key, row.Version))
 	}
 	c.put(tableBackfills, b)
 	return true

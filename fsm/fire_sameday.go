@@ -58,13 +58,13 @@ func (v *View) renoted(old *Follow, spec *model.JobSpec) *Follow {
 	f := &Follow{Namespace: old.Namespace, Upstream: old.Upstream, Job: old.Job, GapFrom: old.GapFrom, GapUntil: old.GapUntil}
 	successes := old.Days
 	if old.RunID != "" {
-		successes = []Success{{RunID: old.RunID, For: cmp.Or(v.workTimeOf(old.RunID), old.For, old.At), At: old.At}}
+		successes = []Success{{RunID: old.RunID, For: cmp.Or(v.workTimeOf(old.RunID), old.For, old.At), At: old.At, Nodes: old.Nodes}}
 	}
 	for _, s := range successes {
 		if s.Day = ""; spec.AfterWhen == model.AfterSameDay {
 			f.Days = append(f.Days, s)
 		} else if s.At >= f.At {
-			f.RunID, f.At = s.RunID, s.At
+			f.RunID, f.At, f.Nodes = s.RunID, s.At, s.Nodes
 			if v.supports(model.FeatureFollowerTimes) {
 				f.For = s.For
 			}
@@ -87,9 +87,11 @@ func (v *View) commonDay(spec *model.JobSpec) *Success {
 	for _, name := range spec.After {
 		for _, s := range v.Follow(spec.Key(), name).Days {
 			t := days[s.Day]
+			nodes := cmp.Or(s.Nodes, t.latest.Nodes) // a choice of nodes in any of the runs limits the follower
 			if t.jobs++; s.At >= t.latest.At {
 				t.latest = s
 			}
+			t.latest.Nodes = nodes
 			if days[s.Day] = t; s.Day != "" && t.jobs == len(spec.After) && (found == nil || s.Day < found.Day) {
 				found = &t.latest
 			}

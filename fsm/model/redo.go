@@ -71,17 +71,11 @@ const (
 	DoubtSkipped = "skipped"
 	// DoubtFullLoad means that an incremental load would load all data again.
 	DoubtFullLoad = "full_load"
+	// DoubtParamGone means that the run was given a parameter that the version with which it would continue does not have.
+	DoubtParamGone = "param_gone"
 	// DoubtParams means that the run was given parameters that a new run would not get.
 	DoubtParams = "params"
 )
-
-// DoubtKinds returns all kinds of doubts.
-func DoubtKinds() []string {
-	return []string{
-		DoubtOtherRun, DoubtLoaded, DoubtCleanup, DoubtOutdated, DoubtRepeats, DoubtUnknown, DoubtNoResume, DoubtFailedAgain,
-		DoubtSkipped, DoubtFullLoad, DoubtParams,
-	}
-}
 
 // Doubt is a reason why redoing work may repeat an effect, or rely on a result that no longer holds.
 type Doubt struct {

@@ -44,9 +44,12 @@ type Plan struct {
 	// Basis is set if the plan holds only while no other run of the job takes place.
 	Basis *fsm.RedoBasis
 
-	// run is the latest run for the work, or nil. hasWork is set if any run has or may have done a part of it.
+	// run is the latest run for the work, or nil. hasWork is set if a run that cannot be resumed has or may have
+	// done a part of it.
 	run     *model.Run
 	hasWork bool
+	// mayBeCovered is set for a time that nobody has asked to repeat.
+	mayBeCovered bool
 	// mayBeDone lists the tasks that a person could mark as done in order to remove a doubt.
 	mayBeDone []string
 	// with returns the plan for another answer, or nil if that answer would be refused.
@@ -89,6 +92,7 @@ var answerRules = map[string]answerRule{
 	model.DoubtRepeats:     {true, startsOver},
 	model.DoubtFailedAgain: {true, anyMakeUp},
 	model.DoubtNoResume:    {false, startsOver},
+	model.DoubtParamGone:   {true, nil},
 	model.DoubtUnknown:     {true, nil},
 	model.DoubtSkipped:     {true, nil},
 }

@@ -273,3 +273,16 @@ func TestARetryContinuesItsLoadFromTheTimeBefore(t *testing.T) {
 		t.Errorf("the second run loads since %s, want %s", since, first.For)
 	}
 }
+
+func TestADryRunIsNotUpdatedIntoARealOne(t *testing.T) {
+	l := newLab(t, task("load"))
+	l.change(func(s *model.JobSpec) { s.Params = []model.Param{{Name: "dry", Default: new("no")}} })
+	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: "dry", Job: job, Params: map[string]string{"dry": "yes"}})
+	l.play(loadFails)
+	l.change(func(s *model.JobSpec) { s.Params = nil })
+	for want, update := range map[string]bool{"resume": false, model.DoubtParamGone: true} {
+		if plan, err := l.planner().Run(l.Store.Read().Run("dry"), Retry{Update: update}); err != nil || summary(plan) != want {
+			t.Errorf("with update = %t, the plan is %+v, %v", update, plan, err)
+		}
+	}
+}

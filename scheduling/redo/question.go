@@ -55,7 +55,7 @@ func (p *Planner) AskAboutTimes(plans []*Plan, span model.Range, command func(fl
 	}
 	q := a.ask(text)
 	q.Range = &span
-	if spec := p.View.LatestVersion(q.JobKey).Spec(); spec.MakeUp == "" && a.has(model.DoubtOtherRun, model.DoubtLoaded) && !p.View.IsAwaited(spec) {
+	if spec := p.View.LatestVersion(q.JobKey).Spec(); spec.MakeUp == "" && a.has(model.DoubtOtherRun, model.DoubtLoaded) && plans[0].mayBeCovered && !p.View.IsAwaited(spec) {
 		q.Advice = append(q.Advice, p.text(`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`))
 	}
 	return q
@@ -110,7 +110,7 @@ func (a *questioner) storable(makeUp string) string {
 }
 
 func (a *questioner) hasWork() bool {
-	return slices.ContainsFunc(a.plans, func(plan *Plan) bool { return plan.hasWork })
+	return slices.ContainsFunc(a.plans, func(plan *Plan) bool { return plan.hasWork || plan.run != nil && a.p.View.HasDoneWork(plan.run) })
 }
 
 func isAboutDefault(d model.Doubt) bool { return d.Kind == model.DoubtOutdated && d.Tasks == nil }
@@ -128,6 +128,9 @@ func (a *questioner) offerKeep() {
 	}
 	if a.has(model.DoubtOtherRun, model.DoubtCleanup, model.DoubtFailedAgain) || slices.ContainsFunc(a.q.Doubts, isAboutResult) {
 		risks = append(risks, p.text("the rest needs a result that is gone or outdated, such as a file at a fixed path"))
+	}
+	if a.has(model.DoubtParamGone) {
+		risks = append(risks, p.text("the work must not be done without that param"))
 	}
 	if a.has(model.DoubtLoaded) {
 		risks = append(risks, p.text("a period must not be loaded twice"))
@@ -179,6 +182,9 @@ func firstTasks(spec *model.JobSpec, named map[string]bool) (first []string) {
 
 func (a *questioner) offerAgain() {
 	needsAgain := a.has(model.DoubtFullLoad, model.DoubtNoResume, model.DoubtOutdated)
+	if a.has(model.DoubtParamGone) { // a new run would lack it too, which this answer does not say
+		return
+	}
 	if !a.hasWork() && !needsAgain || !a.works(model.Answer{}, true) { // without any work, keeping does the same
 		return
 	}

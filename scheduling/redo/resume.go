@@ -2,6 +2,7 @@ package redo
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -23,6 +24,7 @@ type resumption struct {
 	Retry
 	version *model.JobVersion
 	steps   map[string]model.TaskRetry
+	rows    map[string]*model.RunTask
 	// repeatable has the tasks that run again because their loads get new values.
 	repeatable map[string]bool
 }
@@ -43,12 +45,16 @@ func (p *Planner) resume(run *model.Run, r Retry) (*Plan, error) {
 	for _, step := range steps.Tasks {
 		s.steps[step.Name] = step
 	}
-	s.plan.hasWork = p.View.HasDoneWork(run)
+	s.rows = make(map[string]*model.RunTask, run.TasksTotal)
+	for rt := range p.View.Tasks(run.ID) {
+		s.rows[rt.Name] = rt
+	}
 	tasks := model.InOrder(version.Spec())
 	s.doubtKeptResults(tasks, steps.NewWorkspace)
 	s.doubtCleanups(tasks)
 	s.doubtRepeats(tasks, steps.Tasks)
 	s.doubtDefaults()
+	p.doubtGoneParams(s.plan, version.Spec())
 	p.doubtLoads(s.plan, run, version, s.runs)
 	p.doubtLateSuccess(s.plan, s.runs)
 	p.doubtChosenNodes(s.plan, s.runs)
@@ -70,7 +76,7 @@ func onlyWaits(t *model.Task) bool { return t.OnlyWaits() && !t.CallsJob() }
 
 // keepsResult reports whether the retry relies on something that a task has done.
 func (s *resumption) keepsResult(t *model.Task) bool {
-	switch rt := s.p.View.Task(s.run.ID, t.Name); {
+	switch rt := s.rows[t.Name]; {
 	case rt == nil || onlyWaits(t):
 		return false
 	case s.steps[t.Name].Action == model.RetryKeeps:
@@ -118,7 +124,7 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 	var since model.Time
 	names := make([]string, len(kept))
 	for i, t := range kept {
-		rt := p.View.Task(s.run.ID, t.Name)
+		rt := s.rows[t.Name]
 		if names[i] = t.Name; rt.State == model.TaskSucceeded {
 			since = model.Earliest(since, rt.EndedAt)
 		} else {
@@ -131,8 +137,9 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 	listed := model.Few(names, maxNamedTasks)
 	if text := s.otherRunSince(since, listed); text != "" {
 		s.plan.doubt(model.DoubtOtherRun, text, nearest...)
+	} else {
+		s.plan.Basis = p.basisOf(s.run)
 	}
-	s.plan.Basis = p.basisOf(s.run)
 	if newWorkspace != "" {
 		s.plan.doubt(model.DoubtOutdated, p.text("the run would get an empty workspace, without the files of task %s", listed), names[0])
 	}
@@ -178,8 +185,11 @@ func (p *Planner) startedRuns(key model.JobKey) []*model.Run {
 
 // hasFailedAgain reports whether the run's last retry has failed like the try before it, and the job has not changed since.
 func (s *resumption) hasFailedAgain() bool {
+	if s.run.Retries == 0 || s.run.State != model.RunFailed || s.p.View.Job(s.run.JobKey()).Version != s.run.Version {
+		return false
+	}
 	culprit := s.p.View.Culprit(s.run)
-	if s.run.Retries == 0 || s.run.State != model.RunFailed || culprit == nil || s.p.View.Job(s.run.JobKey()).Version != s.run.Version {
+	if culprit == nil {
 		return false
 	}
 	last := culprit.LastAttempt()
@@ -197,7 +207,7 @@ func (s *resumption) doubtCleanups(tasks []*model.Task) {
 			keptBefore[t.Name] = cmp.Or(keptBefore[t.Name], keptBefore[name])
 			isReopened = isReopened || s.steps[name].Action != model.RetryKeeps
 		}
-		rt := s.p.View.Task(s.run.ID, t.Name)
+		rt := s.rows[t.Name]
 		handlesFailure := t.RunIfStopped || !t.StopsAtFailure()
 		if kept := keptBefore[t.Name]; kept != "" && handlesFailure && isReopened && rt != nil && rt.StartedAt != 0 {
 			s.plan.doubt(model.DoubtCleanup, s.p.text("task %s has run after the failure, and may have undone the work of task %s", t.Name, kept), kept)
@@ -212,7 +222,7 @@ func (s *resumption) doubtCleanups(tasks []*model.Task) {
 func (s *resumption) doubtRepeats(tasks []*model.Task, steps []model.TaskRetry) {
 	p := s.p
 	hasWork := func(name string) bool {
-		rt := p.View.Task(s.run.ID, name)
+		rt := s.rows[name]
 		return rt != nil && !s.repeatable[name] && p.View.TaskHasDoneWork(s.run, rt)
 	}
 	added := slices.IndexFunc(steps, func(step model.TaskRetry) bool { return step.Action == model.RetryAdds })
@@ -234,7 +244,7 @@ func (s *resumption) doubtRepeats(tasks []*model.Task, steps []model.TaskRetry) 
 // doubtCalledRuns adds the first doubt of each kind about the runs that a task would resume.
 func (s *resumption) doubtCalledRuns(task string) {
 	p, examined, kinds := s.p, 0, map[string]bool{}
-	for call := range p.View.OpenCalls(p.View.Task(s.run.ID, task)) {
+	for call := range p.View.OpenCalls(s.rows[task]) {
 		child := p.View.Run(call.Child)
 		if examined++; child == nil || examined > maxCalledRuns {
 			s.plan.doubt(model.DoubtRepeats, p.text("run %s, which task %s has called, cannot be checked, so its work may run again", call.Child, task), task)
@@ -277,6 +287,16 @@ func (s *resumption) doubtDefaults() {
 		value, has := values[param.Name]
 		if _, isGiven := given[param.Name]; has && !isGiven && param.Default != nil && *param.Default != value && !current.SchedulesSet(param.Name, value) {
 			s.plan.doubt(model.DoubtOutdated, s.p.text("run %s keeps the old default of param %q, and only a new run gets the current one", s.run.ID, param.Name))
+			return
+		}
+	}
+}
+
+// doubtGoneParams adds a doubt if the plan's run was given a param that a version lacks. A dry run would become a real one.
+func (p *Planner) doubtGoneParams(plan *Plan, now *model.JobSpec) {
+	for _, name := range slices.Sorted(maps.Keys(plan.run.GivenParams())) {
+		if now.Param(name) == nil {
+			plan.doubt(model.DoubtParamGone, p.text("run %s was given the param %q, which the job no longer has", plan.run.ID, name))
 			return
 		}
 	}

@@ -73,6 +73,7 @@ func (p *Planner) retry(run *model.Run, r Retry) (*Plan, error) {
 	}
 	p.doubtLoads(anew, p.newRunLike(run, current), current, nil)
 	p.doubtUnknown(anew, r.Unknown)
+	p.doubtGoneParams(anew, current.Spec())
 	anew.settle(r.Answer, makeUp)
 	return anew, nil
 }

@@ -24,7 +24,9 @@ type Time struct {
 // MakeUp plans the work that a time lacks, as heal does. It resumes the run that has done a part of that work with the job's
 // current version, and otherwise starts a new run. The job must exist.
 func (p *Planner) MakeUp(t Time, r Request) *Plan {
-	return withOthers(r, func(r Request) *Plan { return p.makeUp(t, r) })
+	plan := withOthers(r, func(r Request) *Plan { return p.makeUp(t, r) })
+	plan.mayBeCovered = !fsm.AsksToRepeat(p.View, t.Row, t.Requested)
+	return plan
 }
 
 // NewRun plans a run of every task for a time, as "rota run --time" and backfill do. params are the given parameters.

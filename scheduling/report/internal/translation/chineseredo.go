@@ -22,6 +22,7 @@ var chineseRedo = Locale{
 	"the work that has succeeded in task %s would run again":                   "任务 %s 中已成功的工作会再次运行",
 	"task %s is new, and may repeat the work of the removed task %s":           "任务 %s 是新增的，可能重复已移除的任务 %s 的工作",
 	"run %s has since done task %s on chosen nodes, where it may run again":    "此后运行 %s 已在所选节点上完成任务 %s，它可能在这些节点上再次运行",
+	"run %s was given the param %q, which the job no longer has":               "运行 %s 带有参数 %q，而作业已不再有该参数",
 	"in the called job %s, %s":                                                 "在被调用的作业 %s 中，%s",
 
 	"the run for an earlier time goes first, and may replace the results of task %s":                             "更早时间的运行会先执行，可能替换任务 %s 的结果",
@@ -39,6 +40,7 @@ var chineseRedo = Locale{
 	"Keep what has succeeded, and run only the rest. This is wrong if %s.":             "保留已成功的部分，只运行其余部分。如果%s，则不应选择此项。",
 	"the rest needs a result that is gone or outdated, such as a file at a fixed path": "其余部分需要已丢失或已过时的结果（例如固定路径上的文件）",
 	"the run needs the current default":                                                "该运行需要当前的默认值",
+	"the work must not be done without that param":                                     "没有该参数时不能执行此工作",
 	"a period must not be loaded twice":                                                "同一时段不能加载两次",
 	"work that may be done already must not happen twice":                              "可能已完成的工作不能执行两次",
 	"the reason for the skip still holds":                                              "跳过的原因仍然存在",

@@ -115,6 +115,9 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 		adviseUndone(a, cmd, api.Selection{Namespace: key.Namespace, Job: key.Name}, done.NotIncluded)
 		return err
 	}
+	if request.Again {
+		return finishBackfill(a, cmd, client, &done, "they are queued or running, unless a reason is given below", preview)
+	}
 	return finishBackfill(a, cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished and cancelled times", preview)
 }
 
