@@ -8,7 +8,8 @@ import (
 )
 
 // Successes do not reach a follower while it is deleted or their job is not shared with it, and a restore drops those that
-// were waiting. Apply only notes such a gap. The leader finds the times in it, because their runs may be in the archive.
+// were waiting or came after the backup. Apply only notes such a gap. The leader finds the times in it, because their runs may be
+// in the archive.
 
 // extendGap adds a time, which may be 0, to the gap of a copy of an entry.
 func (f *Follow) extendGap(t model.Time) {
@@ -91,6 +92,9 @@ func applyRecordMissedTimes(c *change, cmd *RecordMissedTimes) (any, error) {
 		}
 		c.putFire(row)
 		countOutcome(c, row, cmd.At)
+		if row.MayHaveRun() { // only the archive can tell whether it was missed
+			continue
+		}
 		if last == nil {
 			noteMissed(c, cmd.Job, c.currentSpec(cmd.Job).GroupOfSchedules(0), s.For, s.For, row.Reason)
 		}

@@ -193,6 +193,16 @@ func TestARestoreKeepsTheHeldTimesOfAFollower(t *testing.T) {
 	}
 }
 
+func TestARestoreLeavesAGapForTheSuccessesSinceTheBackup(t *testing.T) {
+	old := newFollowerLab(t, "", 0)
+	l := labWithNodes(t)
+	l.now = old.now + minute
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
+	if f := First(l.store.Read().FollowerGaps()); f == nil || f.GapFrom > old.now || f.GapUntil < old.now+minute {
+		t.Errorf("the gap is %+v", f)
+	}
+}
+
 func TestAnUpdateRecordsAndWithdrawsAPassedTime(t *testing.T) {
 	l := &followerLab{lab: newLab(t)}
 	l.put(spec("b", 1))

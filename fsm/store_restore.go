@@ -195,6 +195,11 @@ func (s *restoration) finish() {
 		s.keepPauses()
 	}
 	s.noteResumed()
+	if !s.cmd.CatchUp { // only the archive knows which upstream runs have succeeded since the backup
+		for f := range scan[Follow](&s.change.View, tableFollows, indexID, nil) {
+			noteGap(s.change, f, min(s.result.CreatedAt, s.cmd.At), s.cmd.At)
+		}
+	}
 	if s.cmd.CatchUp && s.change.supports(model.FeatureRestoreDropsSuccesses) {
 		for _, key := range s.change.NotedFollowers() {
 			startIfDue(s.change, key, "", s.cmd.At)

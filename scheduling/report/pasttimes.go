@@ -83,12 +83,14 @@ func (s *State) WithReplacedRuns(job model.JobKey, from model.Time, limit int) (
 	return fsm.WithPastTimes(s.View, nil, runs), len(runs)
 }
 
-// ArchivedSince returns the newest archived runs of a job that have ended since a time, at most limit+1.
+// ArchivedSince returns the newest archived runs of a job that have ended since a time, at most limit+1. It includes those of
+// which a restore has brought back an earlier state.
 func (s *State) ArchivedSince(job model.JobKey, from model.Time, limit int) []*model.Run {
 	if s.archived() == nil {
 		return nil
 	}
-	return new(pastState).readRuns(s.archived(), []model.JobKey{job}, model.Range{From: from}, nil, limit)
+	runs := new(pastState).readRuns(s.archived().WithReplaced(), []model.JobKey{job}, model.Range{From: from}, nil, limit)
+	return slices.DeleteFunc(runs, func(r *model.Run) bool { return s.Run(r.ID) != nil && s.Run(r.ID).EndedAt >= r.EndedAt })
 }
 
 // readReplacedRuns is readRuns for the runs that have ended between a backup and its restore, and not before from.
