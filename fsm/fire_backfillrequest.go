@@ -12,7 +12,7 @@ import (
 func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t BackfillTime) bool {
 	key := stats.JobKey()
 	row := cmp.Or(c.Fire(key, t.Time), c.Fire(key, t.Row))
-	archived := (row == nil || row.MayHaveRun()) && t.Archived != nil && c.supports(model.FeatureResumingHeals)
+	archived := t.Archived != nil && c.supports(model.FeatureResumingHeals) && (row == nil || row.MayHaveRun() || c.hidesFailure(row, t.Archived))
 	if archived {
 		row = t.Archived
 	}
@@ -41,6 +41,11 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	}
 	c.put(tableBackfills, b)
 	return true
+}
+
+// hidesFailure reports whether a row that a restore has brought back is skipped on purpose or done, although a later run has failed.
+func (v *View) hidesFailure(row, archived *model.Fire) bool {
+	return v.supports(model.FeatureRestoredUndone) && archived.EndedAt > row.EndedAt && !v.RunActive(row.RunID) && UndoneAs(v, row, nil) == ""
 }
 
 // repeatsRequest reports whether b duplicates the earlier request old. A regular request does not duplicate a request

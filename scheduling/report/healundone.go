@@ -162,7 +162,7 @@ func (s *State) eachUndoneTime(q catalog.FireQuery, plan pastTimesByJob, visit f
 			_, count := s.timesOf(f, q.Range, 0)
 			plan.of(f.JobKey()).Covered += count
 		}
-		return f.Until == 0 || fsm.UndoneAs(s.View, f, nil) != "" || f.HealedBy != ""
+		return f.Until == 0 || f.HealedBy != "" || undone.WayOfRow(s.View, f) != ""
 	}
 	err := s.eachTimeOfRows(q, chosen, false, plan, func(row *model.Fire, t fsm.BackfillTime) {
 		check(row.JobKey(), t, row)

@@ -55,3 +55,34 @@ func TestTimesWhoseOutcomeARestoreHides(t *testing.T) {
 		same(t, "the times that health counts", undone.OfJob(v, job, 1, s.Now, 0).Count(), want[0]+want[1])
 	}
 }
+
+// A job is paused in the backup. Before the restore, it is resumed, and a time before and a time after the backup fail.
+func TestFailuresThatARestoredPauseHides(t *testing.T) {
+	w, job := newArchivingWorld(t, model.History{}), fsmtest.Key("a")
+	w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job, Paused: true})
+	w.skip("a", model.ReasonPaused, 1)
+	paused := w.now
+	var backup bytes.Buffer
+	if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+		t.Fatal(err)
+	}
+	w.now += hour / 60
+	w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job})
+	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerHeal, Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: paused}}}}})
+	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: fsm.First(w.Store.Read().Pending()).Ref(), Node: "n1", Incarnation: 1}}})
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, Outcome: model.AttemptFailed,
+	}}})
+	w.run("a", model.AttemptFailed, 1)
+	w.now += hour
+	w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+	w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+	w.skip("a", model.ReasonRestored, 2)
+
+	plan, err := w.state().ToMakeUp(MakeUpRequest{Jobs: selectorOf(job), Range: model.Range{From: 1}, Again: true})
+	if err != nil || len(plan.Jobs) != 1 {
+		t.Fatal(plan, err)
+	}
+	heal := fsm.QueueBackfills{At: w.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Anew: true, Jobs: []fsm.BackfillJob{{Job: job, Times: plan.Jobs[0].Times}}}
+	same(t, "the times that are listed and queued", append([]int{len(plan.Listed)}, w.Do(model.OpQueueBackfills, heal).([]int)...), []int{2, 2})
+}
