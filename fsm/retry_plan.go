@@ -389,19 +389,32 @@ func (v *View) checkKeptOutputs(p *retryPlan) error {
 	}
 	switch {
 	case len(untrusted) > 0:
-		return fmt.Errorf("%w: run %s cannot continue with version %d: that version runs as users that version %d did not, and it reads the output of task %s: "+
-			"discard the output with%s", model.ErrConflict, p.run.ID, p.now.Version, p.old.Version, few(untrusted), fromTaskFlags(untrusted))
+		return errRepeat(untrusted, "run %s cannot continue with version %d: that version runs as users that version %d did not, and it reads the output of task %s: "+
+			"discard the output with", p.run.ID, p.now.Version, p.old.Version, few(untrusted))
 	case len(missing) > 0:
-		return fmt.Errorf("%w: run %s cannot continue with version %d: that version reads the output of task %s, which was not collected: add%s",
-			model.ErrConflict, p.run.ID, p.now.Version, few(missing), fromTaskFlags(missing))
+		return errRepeat(missing, "run %s cannot continue with version %d: that version reads the output of task %s, which was not collected: add",
+			p.run.ID, p.now.Version, few(missing))
 	case len(exposed) > 0:
-		return fmt.Errorf("%w: run %s cannot continue with version %d: task %s is now sensitive, but its kept output would not be masked: add%s",
-			model.ErrConflict, p.run.ID, p.now.Version, few(exposed), fromTaskFlags(exposed))
+		return errRepeat(exposed, "run %s cannot continue with version %d: task %s is now sensitive, but its kept output would not be masked: add",
+			p.run.ID, p.now.Version, few(exposed))
 	}
 	return nil
 }
 
 func becomesSensitive(was, t *model.Task) bool { return t.Sensitive && !was.Sensitive }
+
+// RepeatError refuses a retry unless it also repeats some tasks.
+type RepeatError struct {
+	error
+	Tasks []string
+}
+
+func (e *RepeatError) Unwrap() error { return e.error }
+
+// errRepeat returns a [RepeatError] whose message ends with the flags for its tasks.
+func errRepeat(tasks []string, format string, args ...any) error {
+	return &RepeatError{fmt.Errorf("%w: %s%s", model.ErrConflict, fmt.Sprintf(format, args...), fromTaskFlags(tasks)), tasks}
+}
 
 // fromTaskFlags spells the flags that repeat some tasks. It stops with an ellipsis if there are many.
 func fromTaskFlags(tasks []string) (flags string) {

@@ -248,6 +248,5 @@ func (v *View) errWorkspace(run *model.Run, why string, spec *model.JobSpec) err
 			keep = fmt.Sprintf(`; to keep them, run "rota node ready %s" first`, n.Name)
 		}
 	}
-	return fmt.Errorf("%w: run %s cannot continue with its files, because %s%s; to write them again in an empty workspace, retry with%s",
-		model.ErrConflict, run.ID, why, keep, fromTaskFlags(first))
+	return errRepeat(first, "run %s cannot continue with its files, because %s%s; to write them again in an empty workspace, retry with", run.ID, why, keep)
 }

@@ -286,3 +286,14 @@ func TestADryRunIsNotUpdatedIntoARealOne(t *testing.T) {
 		}
 	}
 }
+
+func TestARunThatLacksAResultCanBeHealedFromItsTask(t *testing.T) {
+	l := newLab(t, task("charge"), task("extract", "charge"), task("load", "extract"))
+	failed := l.night(loadFails)
+	l.change(func(s *model.JobSpec) { s.Tasks[2].Args = []string{"${tasks.extract.output}"} })
+	plan := l.planner().MakeUp(l.timeOf(failed), Request{})
+	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
+	if summary(plan) != model.DoubtNoResume || q.Choices[0].Command != "--from-task extract" {
+		t.Errorf("the question is %q", q.Lines())
+	}
+}

@@ -79,7 +79,7 @@ func (p *Planner) resumeTime(t Time, id string, r Request) *Plan {
 	blocked := &Plan{Job: t.Job, run: run, hasWork: true}
 	switch {
 	case t.OnlyArchived:
-		blocked.doubt(model.DoubtNoResume, p.text("a part of run %s may have succeeded, and only the archive has its result", id))
+		blocked.doubt(model.DoubtNoResume, p.text("run %s cannot be resumed, because its latest state is only in the archive", id))
 	case run == nil:
 		blocked.doubt(model.DoubtNoResume, p.text("run %s has left memory, and a part of it may have succeeded", id))
 	default:
@@ -92,7 +92,11 @@ func (p *Planner) resumeTime(t Time, id string, r Request) *Plan {
 		if err = cmp.Or(err, p.checkUnattended(run)); err == nil {
 			return plan
 		}
-		blocked.doubt(model.DoubtNoResume, p.text("a part of run %s has succeeded, and it cannot be resumed (%s)", id, err))
+		var tasks []string
+		if repeat, ok := errors.AsType[*fsm.RepeatError](err); ok {
+			tasks = repeat.Tasks
+		}
+		blocked.doubt(model.DoubtNoResume, p.text("a part of run %s has succeeded, and it cannot be resumed (%s)", id, err), tasks...)
 	}
 	p.doubtUnknown(blocked, r.Unknown)
 	return blocked
