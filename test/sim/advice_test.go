@@ -1,311 +1,354 @@
 package sim
 
 import (
-	"encoding/json"
+	"cmp"
 	"fmt"
-	"regexp"
+	"maps"
+	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/notifier/send/sendtest"
 )
 
-// adviceRounds is the number of rounds of advice that must be enough.
-const adviceRounds = 3
+const (
+	// adviceRounds is the number of rounds of advice that must be enough.
+	adviceRounds = 3
+	// troubledPeriods is the number of periods with failures.
+	troubledPeriods = 8
+	// actsAfter is when the operator begins to act in each period. Delayed runs are due before that.
+	actsAfter = 40 * time.Second
+	// maxStory bounds the lines that a failure prints, and maxStoryLine their length.
+	maxStory     = 60
+	maxStoryLine = 300
+)
 
-// TestAdviceDoesAllWorkOnce lets a week of jobs suffer random faults, and then runs the commands that the alerts and "rota why"
-// recommend. The processes and the messages must then show that all work was done exactly once.
+// TestAdviceDoesAllWorkOnce lets generated jobs suffer an incident, and then runs the commands that rota advises. What the
+// processes have written must show that rota calls only complete work done, and that nothing has happened twice.
 //
-//rota:suite long
+//rota:suite system
+//rota:norace
 func TestAdviceDoesAllWorkOnce(t *testing.T) {
-	forEachSeed(t, 2, func(t *testing.T, seed uint64) {
+	var mu sync.Mutex
+	questions, impossible := map[string]map[int]int{}, 0
+	t.Cleanup(func() {
+		for _, makeUp := range slices.Sorted(maps.Keys(questions)) {
+			t.Logf("jobs with make_up %q, by their number of questions: %v", makeUp, questions[makeUp])
+		}
+		t.Logf("times that no truthful answer could finish: %d", impossible)
+	})
+	runSeeds(t, number(t, "ROTA_SIM_SEEDS", sized(14, 100)), func(t *testing.T, seed uint64) {
 		synctest.Test(t, func(t *testing.T) {
-			w := newWeek(t, seed)
-			w.suffer()
-			j := &judge{week: w, unsafe: w.followAdvice()}
-			j.deeds = w.deeds()
-			j.checkScheduledJobs()
-			j.checkFollowers()
-			j.checkLoad()
-			j.checkRecoveries()
-			if t.Failed() {
-				for _, d := range j.deeds {
-					w.story = append(w.story, fmt.Sprintf("%s process of %s: %s %s on %s, %s, %v", d.Begin.UTC().Format(time.RFC3339), d.Ref.RunID, d.Job, d.part, d.Node, d.Outcome, d.Argv[1:]))
+			in := newIncident(t, seed)
+			in.suffer()
+			left := in.recover()
+			mu.Lock()
+			defer mu.Unlock()
+			impossible += left
+			for f, asked := range in.asked {
+				if questions[f.makeUp] == nil {
+					questions[f.makeUp] = map[int]int{}
 				}
-				for _, m := range w.chat.Messages() {
-					w.story = append(w.story, m.At.UTC().Format(time.RFC3339)+" chat: "+m.Text)
-				}
-				slices.SortStableFunc(w.story, func(a, b string) int { return strings.Compare(a[:20], b[:20]) })
-				t.Log("the week:\n" + strings.Join(w.story, "\n"))
+				questions[f.makeUp][len(asked)]++
 			}
 		})
 	})
 }
 
-// adviceCommand matches a recommended command that starts work, with its argument and its flags.
-var adviceCommand = regexp.MustCompile(`rota ((?:heal|retry|backfill|run)\b(?: \w[\w/-]*)?(?: --(?:from|to|since|time|reason|param|task|from-task|node) [\w:+=/-]+| --[a-z-]+)*)`)
+// incident is a cluster that runs generated flows, and what has been done to it.
+type incident struct {
+	*Cluster
+	*world
+	rng   *rand.Rand
+	hook  *sendtest.Service
+	began time.Time
 
-// notAdvice matches a line that was cut off, which its message repeats in full, and the choices for an unsafe time, which rota
-// leaves to a person. It also matches the recorded cause of a failure that another run has repaired, and a command of which
-// rota says that it would be refused.
-var notAdvice = regexp.MustCompile(`(?m)^.*…$|Decide what may run again.*|The command "[^"]*" would be refused.*|^Cause: .*\nIt has been repeated .* already succeeded\.$`)
+	paused map[*flow]bool
+	// excused has the scheduled times that fell into a pause.
+	excused map[flowTime]bool
+	// reminders has the commands with which the operator will ask about such times.
+	reminders []string
+	// backup is the path of the backup, and backedUp the number of deeds before it.
+	backup   string
+	backedUp int
 
-func commandsIn(text string) (commands []string) {
-	for _, match := range adviceCommand.FindAllStringSubmatch(notAdvice.ReplaceAllString(text, ""), -1) {
-		commands = append(commands, strings.TrimRight(match[1], ":"))
-	}
-	return commands
+	// asked has the distinct sets of times about which the operator was asked.
+	asked map[*flow]map[string]bool
+	// hopeless has the times for which this round has found no truthful answer.
+	hopeless map[flowTime]bool
+	// alertsRead and judged count the messages that the operator has read, and the deeds that were judged.
+	alertsRead, judged int
+	story              []storyLine
 }
 
-// followAdvice runs the recommended commands until there are none. It returns the times that they have left out as unsafe.
-func (w *week) followAdvice() (unsafe map[string]bool) {
-	unsafe, read := map[string]bool{}, 0
-	for round := 1; ; round++ {
-		w.Run(3 * weekStep)
-		texts := w.chat.Texts()
-		commands := commandsIn(strings.Join(texts[read:], "\n"))
-		read = len(texts)
-		var forWaiter []string
-		for _, job := range weekJobList {
-			why, _ := w.rota("why", job.name)
-			commands = append(commands, commandsIn(why)...)
-			if job.name == "audit" {
-				forWaiter = commandsIn(why)
-			}
-			for _, match := range leftOutInWhy.FindAllStringSubmatch(why, -1) {
-				w.noteUnsafe(unsafe, job.name, match[1])
-			}
+// storyLine is an event of one flow, or of all if that is nil.
+type storyLine struct {
+	flow *flow
+	text string
+}
+
+func newIncident(t *testing.T, seed uint64) *incident {
+	rng := rand.New(rand.NewPCG(seed, 2))
+	in := &incident{
+		world: newWorld(seed, generateFlows(rng)), rng: rng, backup: filepath.Join(t.TempDir(), "backup"),
+		paused: map[*flow]bool{}, excused: map[flowTime]bool{}, asked: map[*flow]map[string]bool{},
+	}
+	in.Cluster = NewCluster(t, Options{Nodes: 1, Stretch: 15, Work: in.perform})
+	in.Wait("the format", time.Hour, func() bool { return in.settings().Format == model.Format })
+	in.hook = in.addReceivers(model.ReceiverSpec{Name: "hook", Kind: model.ReceiverWebhook})[0]
+	in.Run(time.Until(time.Now().Truncate(jobPeriod).Add(jobPeriod + actsAfter)))
+	in.began = time.Now().UTC()
+	for _, f := range in.flows {
+		in.asked[f] = map[string]bool{}
+		in.apply(f)
+	}
+	return in
+}
+
+// suffer lets some periods pass with random failures and changes. Nearly half of the incidents include a restore.
+func (in *incident) suffer() {
+	backupAt := in.rng.IntN(15)
+	restoreAt := backupAt + 1 + in.rng.IntN(2)
+	for period := range troubledPeriods {
+		in.nextPeriod()
+		if period == backupAt && restoreAt < troubledPeriods {
+			in.must("backup", "save", in.backup)
+			in.backedUp = len(in.deeds)
 		}
-		var started []string
-		for i, command := range commands {
-			if slices.Index(commands, command) == i && w.follow(command, unsafe) {
-				started = append(started, command)
-			}
+		if period == restoreAt {
+			in.restore()
 		}
-		if len(started) == 0 {
-			return unsafe
+		// An answer for a paused job would take effect when it may no longer be true.
+		if chance(in.rng, 30) && !slices.Contains(slices.Collect(maps.Values(in.paused)), true) {
+			in.attend()
 		}
+		for _, f := range in.flows {
+			in.disturb(f)
+		}
+	}
+}
+
+// disturb may do one thing to a flow. A bug or a pause is likely to end soon.
+func (in *incident) disturb(f *flow) {
+	switch n := in.rng.IntN(100); {
+	case f.bug != nil && !in.paused[f] && n < 30:
+		in.setPaused(f, true)
+	case (f.bug != nil || in.paused[f]) && n < 70:
+		in.repair(f)
+	case f.bug != nil || in.paused[f]:
+		if n < 85 {
+			in.startSideRun(f)
+		}
+	case n < 12:
+		in.introduceBug(f)
+	case n < 18:
+		in.setPaused(f, true)
+	case n < 28:
+		in.startSideRun(f)
+	case n < 40 && f.upstream == nil:
+		// rota must refuse this if it would repeat an effect.
+		_, code := in.rota("run", f.name, "--time", oneOf(in.rng, in.pastTimes()...).Format(time.RFC3339))
+		in.notef(f, "exit code %d", code)
+		in.settle()
+	}
+}
+
+// startSideRun starts a dry run now, or delays it until the next period.
+func (in *incident) startSideRun(f *flow) {
+	args := []string{"run", f.name, "--param", "dry_run=true"}
+	if chance(in.rng, 50) {
+		args = append(args, "--at", time.Now().Truncate(jobPeriod).Add(jobPeriod+actsAfter/2).UTC().Format(time.RFC3339))
+	}
+	in.must(args...)
+	in.settle()
+}
+
+func (in *incident) introduceBug(f *flow) {
+	s := oneOf(in.rng, slices.DeleteFunc(slices.Clone(f.steps), func(s *step) bool { return s.effect == unmounts })...)
+	// Last successes belong to a set of params, so another default would start all loads from the beginning.
+	inDefault := chance(in.rng, 30) && !f.has(func(s *step) bool { return s.effect.isLoad() })
+	f.bug = &bug{name: fmt.Sprint("bug", len(in.bugs)+1), step: s, inDefault: inDefault}
+	in.bugs[f.bug.name] = f.bug
+	in.notef(f, "a new version has %s in task %s (in a default: %t)", f.bug.name, s.name, inDefault)
+	in.apply(f)
+}
+
+// repair fixes the bug of a flow, and then resumes it.
+func (in *incident) repair(f *flow) {
+	if b := f.bug; b != nil {
+		f.bug = nil
+		in.notef(f, "a new version fixes %s", b.name)
+		in.apply(f)
+		b.fixedAt = time.Now()
+		in.settle()
+	}
+	if in.paused[f] {
+		in.setPaused(f, false)
+	}
+}
+
+func (in *incident) apply(f *flow) {
+	if out, code := in.commandLine(f.file(), "apply", "-"); code != 0 {
+		in.failf(f, "the job was refused: %s", out)
+	}
+}
+
+func (in *incident) setPaused(f *flow, paused bool) {
+	in.paused[f] = paused
+	in.must(map[bool]string{true: "pause", false: "resume"}[paused], f.name)
+	in.settle()
+}
+
+// restore restores the backup, and repeats the changes that were made since.
+func (in *incident) restore() {
+	in.must("backup", "restore", in.backup, "--force")
+	for _, d := range in.deeds[in.backedUp:] {
+		d.forgotten = true
+	}
+	in.restoredAt = time.Now()
+	maps.DeleteFunc(in.places, func(_ string, d *deed) bool { return d.step.result == inWorkspace })
+	for _, b := range in.bugs {
+		b.fixedAt = time.Time{}
+	}
+	in.settle()
+	for _, f := range in.flows {
+		in.apply(f)
+		in.setPaused(f, in.paused[f])
+	}
+	for _, b := range in.bugs {
+		if !slices.ContainsFunc(in.flows, func(f *flow) bool { return f.bug == b }) {
+			b.fixedAt = time.Now()
+		}
+	}
+	in.readAlerts() // they are about runs that may no longer exist
+}
+
+// recover ends all causes of failures, and follows the advice. It returns the number of times that cannot be finished.
+func (in *incident) recover() int {
+	in.repaired = true
+	in.notef(nil, "the failures end")
+	for _, f := range in.flows {
+		in.repair(f)
+	}
+	if chance(in.rng, 50) {
+		in.nextPeriod()
+	}
+	for round := 1; in.attend(); round++ {
 		if round > adviceRounds {
-			// audit cannot succeed for a day of billing that awaits a person's decision. The judge checks its other days.
-			if hasUnsafeTime(unsafe, "billing") {
-				started = slices.DeleteFunc(started, func(command string) bool {
-					return slices.Contains(forWaiter, command) || strings.HasPrefix(command, "heal audit ")
-				})
-			}
-			if len(started) > 0 {
-				w.t.Errorf("after %d rounds, rota still recommends %q", adviceRounds, started)
-			}
-			return unsafe
+			in.failf(in.deeds[len(in.deeds)-1].flow, "after %d rounds, the advice still starts work", adviceRounds)
+		}
+		in.judgeTimes()
+		in.notef(nil, "round %d has ended", round)
+	}
+	in.nextPeriod()
+	in.judgeRecoveries()
+	open := in.judgeTimes()
+	for _, o := range open {
+		if in.canBeFinished(o.flow, o.at) {
+			in.failf(o.flow, "no advice has finished %s, although the job allows that", clock(o.at))
 		}
 	}
+	return len(open)
 }
 
-// These patterns match the times that heal and "rota why" report as unsafe to resume.
-var (
-	leftOutTime  = regexp.MustCompile(`(?m)^  (\w+) for (\d{4}-\S+Z): `)
-	leftOutInWhy = regexp.MustCompile(`A heal leaves out (\S+Z), because`)
-)
-
-func (w *week) noteUnsafe(unsafe map[string]bool, job, text string) {
-	at, _ := time.Parse(time.RFC3339, text)
-	unsafe[job+" "+w.dayOf(at)] = true
-}
-
-func hasUnsafeTime(unsafe map[string]bool, job string) bool {
-	for key := range unsafe {
-		if strings.HasPrefix(key, job+" ") {
-			return true
-		}
-	}
-	return false
-}
-
-// follow runs a command, and confirms it if it only shows a preview. It returns false if the command has nothing to offer but
-// times that are unsafe to resume.
-func (w *week) follow(command string, unsafe map[string]bool) bool {
-	args := append(strings.Fields(command), "--tz", "UTC")
-	out, code := w.rota(args...)
-	if code == 2 {
-		w.t.Errorf("the recommended command %q is not valid: %s", command, out)
-	}
-	leftOut := leftOutTime.FindAllStringSubmatch(out, -1)
-	for _, match := range leftOut {
-		w.noteUnsafe(unsafe, match[1], match[2])
-	}
-	isPreview := strings.Contains(out, "add --yes")
-	if isPreview {
-		w.rota(append(args, "--yes")...)
-	}
-	if code == 0 && (isPreview || !strings.Contains(out, "Would queue")) {
-		w.Run(weekStep / 2)
-	}
-	return isPreview || len(leftOut) == 0
-}
-
-func (w *week) dayOf(at time.Time) string { return at.In(w.zone).Format(time.DateOnly) }
-
-// judge checks the processes of a week.
-type judge struct {
-	*week
-	deeds []deed
-	// unsafe has the job and the day of each time that rota has left out.
-	unsafe map[string]bool
-}
-
-// successes returns the successful processes of a part of a job for a day.
-func (j *judge) successes(job, part, day string) (found []deed) {
-	for _, d := range j.deeds {
-		if d.Job == job && d.part == part && j.dayOf(d.time) == day && d.Outcome == model.AttemptSucceeded {
-			found = append(found, d)
-		}
-	}
-	return found
-}
-
-// mayBeLost reports whether the node of a process was killed before it could report the result.
-func (j *judge) mayBeLost(d deed) bool {
-	return slices.ContainsFunc(j.kills[d.Node], func(at time.Time) bool { return !at.Before(d.End) && at.Sub(d.End) < 5*time.Second })
-}
-
-// wantOnce requires that each part of a job has succeeded once for a day. If the day was not needed, no part at all may have run.
-func (j *judge) wantOnce(job weekJob, day string, isNeeded bool) {
-	for _, part := range job.parts {
-		isNeeded = isNeeded || len(j.successes(job.name, part, day)) > 0
-	}
-	for _, part := range job.parts {
-		all := j.successes(job.name, part, day)
-		if len(slices.DeleteFunc(slices.Clone(all), j.mayBeLost)) > 1 || len(all) == 0 && isNeeded && !j.unsafe[job.name+" "+day] {
-			j.t.Errorf("%s of job %s has succeeded %d times for %s", part, job.name, len(all), day)
-		}
-	}
-}
-
-// isNeeded reports whether a scheduled time was neither paused nor skipped by the job itself.
-func (j *judge) isNeeded(job string, at time.Time) bool {
-	isPaused := func(p interval) bool { return at.After(p.from) && at.Before(p.to) }
-	skips := func(d deed) bool { return d.Job == job && d.time.Equal(at) && j.skips[d.Ref] }
-	return !slices.ContainsFunc(j.pauses[job], isPaused) && !slices.ContainsFunc(j.deeds, skips)
-}
-
-func (j *judge) checkScheduledJobs() {
-	for _, job := range weekJobList {
-		for _, at := range j.timesOf(job, j.ended) {
-			switch day := j.dayOf(at); job.name {
-			case "load":
-			case "audit":
-				j.wantOnce(job, day, j.isNeeded(job.name, at) && len(j.successes("billing", "report", day)) > 0)
-				j.wantAfter(job, day, "billing", "report")
-			default:
-				j.wantOnce(job, day, j.isNeeded(job.name, at))
+// nextPeriod lets the next scheduled time pass, and judges the result.
+func (in *incident) nextPeriod() {
+	due := time.Now().UTC().Truncate(jobPeriod).Add(jobPeriod)
+	for _, f := range in.flows {
+		if in.paused[f] && f.upstream == nil {
+			in.excused[flowTime{f, due}] = true
+			if chance(in.rng, 50) {
+				in.reminders = append(in.reminders, "why "+f.name+" --at "+due.Format(time.RFC3339))
 			}
 		}
 	}
+	in.Run(time.Until(due.Add(actsAfter)))
+	in.settle()
+	in.judgeTimes()
 }
 
-// wantAfter requires that a job has begun its work for a day only after a task of another job had succeeded for that day.
-func (j *judge) wantAfter(job weekJob, day, upstream, task string) {
-	before := j.successes(upstream, task, day)
-	for _, d := range j.deeds {
-		if d.Job == job.name && j.dayOf(d.time) == day && (len(before) == 0 || d.Begin.Before(before[0].End)) {
-			j.t.Errorf("job %s ran for %s before job %s had succeeded for that day", job.name, day, upstream)
-		}
+// settle waits until no more processes start, and then records and judges the new ones.
+func (in *incident) settle() {
+	for count := -1; count != len(in.deeds); {
+		count = len(in.deeds)
+		in.Run(3 * deedTakes)
+	}
+	fresh := in.deeds[in.judged:]
+	for _, f := range in.flows {
+		in.noteDeeds(f, fresh)
+	}
+	for ; in.judged < len(in.deeds); in.judged++ {
+		in.judgeDeed(in.deeds[in.judged], in.deeds[:in.judged])
 	}
 }
 
-func (j *judge) checkFollowers() {
-	ship, join := weekJobList[5], weekJobList[6]
-	for at := j.began; at.Before(j.ended); at = at.AddDate(0, 0, 1) {
-		day := j.dayOf(at)
-		hasOrders := len(j.successes("orders", "export", day)) > 0
-		j.wantOnce(ship, day, hasOrders)
-		j.wantOnce(join, day, hasOrders && len(j.successes("customers", "export", day)) > 0)
-		j.wantAfter(ship, day, "orders", "export")
-		j.wantAfter(join, day, "orders", "export")
-		j.wantAfter(join, day, "customers", "export")
+// pastTimes returns the scheduled times so far.
+func (in *incident) pastTimes() (times []time.Time) {
+	for at := in.began.Truncate(jobPeriod).Add(jobPeriod); at.Before(time.Now()); at = at.Add(jobPeriod) {
+		times = append(times, at)
 	}
-	for _, d := range j.deeds {
-		if seen := d.time.Format(time.DateOnly); seen != j.dayOf(d.time) {
-			j.t.Errorf("job %s saw the date %s in its run for %s", d.Job, seen, j.dayOf(d.time))
-			return
-		}
+	return times
+}
+
+// rota runs a command, and adds it to the story.
+func (in *incident) rota(args ...string) (string, int) {
+	in.notef(in.flowIn(args), "$ rota %s", strings.Join(args, " "))
+	return in.commandLine("", args...)
+}
+
+func (in *incident) must(args ...string) {
+	if out, code := in.rota(args...); code != 0 {
+		in.failf(in.flowIn(args), "the command has exited with %d: %s", code, out)
 	}
 }
 
-// checkLoad requires that the windows of the incremental load have no gap, that no time was loaded twice, and that no load
-// began from nothing after one had succeeded.
-func (j *judge) checkLoad() {
-	var windows []interval
-	var loads []deed
-	for _, d := range j.deeds {
-		if d.part != "load" {
+func (in *incident) notef(f *flow, format string, args ...any) {
+	in.story = append(in.story, storyLine{f, clock(time.Now()) + " " + model.Clip(fmt.Sprintf(format, args...), maxStoryLine)})
+}
+
+// noteDeeds adds one line to the story for each run of a flow.
+func (in *incident) noteDeeds(f *flow, deeds []*deed) {
+	var previous *deed
+	for _, d := range deeds {
+		if d.flow != f {
 			continue
 		}
-		text, _ := d.told("since")
-		since, _ := time.Parse(time.RFC3339, text)
-		if slices.ContainsFunc(loads, func(earlier deed) bool { return since.IsZero() && earlier.time.After(d.time) }) {
-			j.t.Errorf("the load for %s has loaded all data again", d.time)
+		if previous == nil || !previous.time.Equal(d.time) {
+			in.story = append(in.story, storyLine{f, fmt.Sprintf("%s   %s for %s%s:", clock(d.began), f.name, clock(d.time), map[bool]string{true: " (dry)"}[d.dry])})
 		}
-		if d.Outcome != model.AttemptSucceeded {
-			continue
+		text := " " + d.part() + "=" + d.outcome
+		if d.step.effect.isLoad() {
+			text += "(since " + clock(d.since) + ")"
 		}
-		if slices.ContainsFunc(loads, func(earlier deed) bool { return earlier.time.Equal(d.time) }) {
-			j.t.Errorf("the load for %s has succeeded twice", d.time)
+		if d.bug != nil || d.bad {
+			text += "(" + cmp.Or(d.bug, &bug{name: "truncated"}).name + ")"
 		}
-		windows = append(windows, interval{since, d.time})
-		if !j.mayBeLost(d) {
-			loads = append(loads, d)
-		}
-	}
-	slices.SortFunc(windows, func(a, b interval) int { return a.from.Compare(b.from) })
-	var reached time.Time
-	for _, window := range windows {
-		if window.from.After(reached) {
-			j.t.Errorf("the load has a gap from %s to %s", reached, window.from)
-		}
-		if window.to.After(reached) {
-			reached = window.to
-		}
-	}
-	for _, at := range j.timesOf(weekJobList[1], j.ended) {
-		if at.After(reached) && j.isNeeded("load", at) {
-			j.t.Errorf("the load has reached only %s, and not %s", reached, at)
-		}
+		in.story[len(in.story)-1].text += text
+		previous = d
 	}
 }
 
-// checkRecoveries requires that each task that has failed since a job's previous recovery has succeeded, for the same or a
-// later time, before the next one is announced. A failure of another run in the same second counts for the next recovery,
-// because it may have been reported later.
-func (j *judge) checkRecoveries() {
-	previous := map[string]time.Time{}
-	for _, message := range j.hook.Messages() {
-		var e model.Event
-		if err := json.Unmarshal(message.Body, &e); err != nil {
-			j.t.Fatal(err)
+// failf ends the test with the end of the story of a flow and its upstream flow, or of all flows if f is nil.
+func (in *incident) failf(f *flow, format string, args ...any) {
+	in.t.Helper()
+	isConcerned := func(other *flow) bool { return f == nil || other == nil || other == f || other == f.upstream }
+	var jobs, lines []string
+	for _, other := range in.flows {
+		if isConcerned(other) {
+			jobs = append(jobs, other.String())
 		}
-		var m hookMessage
-		_ = json.Unmarshal(message.Body, &m) // it is valid
-		if !slices.Contains(m.Resolves, struct{ Event string }{model.EventFailure}) {
-			continue
-		}
-		at := e.OccurredAt.Time().Add(time.Second)
-		for _, failed := range j.deeds {
-			if failed.Job != e.Job || failed.Outcome != model.AttemptFailed || j.skips[failed.Ref] || failed.End.After(at) || failed.End.Before(previous[e.Job]) {
-				continue
-			}
-			if failed.Ref.RunID != e.RunID && failed.End.After(e.OccurredAt.Time().Add(-time.Second)) {
-				continue
-			}
-			repairs := func(d deed) bool {
-				return d.Job == e.Job && d.part == failed.part && d.Outcome == model.AttemptSucceeded && !d.time.Before(failed.time) && d.End.Before(at)
-			}
-			if !e.Closed && !j.mayBeLost(failed) && !slices.ContainsFunc(j.deeds, repairs) {
-				j.t.Errorf("job %s was called recovered at %s, but %s had failed for %s and not succeeded since", e.Job, at.UTC(), failed.part, failed.time)
-			}
-		}
-		previous[e.Job] = e.OccurredAt.Time().Add(-time.Second)
 	}
+	for _, line := range in.story {
+		if isConcerned(line.flow) {
+			lines = append(lines, line.text)
+		}
+	}
+	lines = lines[max(len(lines)-maxStory, 0):]
+	in.t.Fatalf("%s\n%s", model.Clip(fmt.Sprintf(format, args...), 2000), strings.Join(append(jobs, lines...), "\n"))
 }

@@ -1,361 +1,380 @@
 package sim
 
 import (
-	"bytes"
-	"context"
 	"fmt"
-	"hash/fnv"
 	"math/rand/v2"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
-	"testing"
 	"time"
-
-	"github.com/rota-scheduler/rota/cmd/rota/cli"
-	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/notifier/send/sendtest"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// This file has the jobs and the faults of TestAdviceDoesAllWorkOnce.
+// This file generates the jobs of TestAdviceDoesAllWorkOnce, together with all that their author knows about them.
 
 const (
-	// weekZone is the zone of the jobs. They are all due between 09:00 and 10:00, and the date in UTC changes at 09:30.
-	weekZone = "Australia/Darwin"
-	// weekDays is the number of days with faults. The cluster is switched off between their working hours, which saves time.
-	weekDays = 6
-	// weekStep is the time between two possible scheduled times. Faults happen halfway between them.
-	weekStep    = 5 * time.Minute
-	weekStretch = 15
-	// weekWork is the duration of each process.
-	weekWork = 20 * time.Second
-	skipExit = 99
+	// jobPeriod is the interval of all schedules.
+	jobPeriod = 5 * time.Minute
+	skipExit  = 99
+	// callTask is the name of the task that calls another job.
+	callTask = "call"
 )
 
-// weekJobs is completed by week.file. WORK gives a task the arguments that say what work it does.
-const weekJobs = `
-job "billing" {
-  COMMON
-  schedule { cron = "10 9 * * *" }
-  task "prepare" {
-    WORK]
-  }
-  task "charge" {
-    depends_on = ["prepare"]
-    shards { items = ["acme", "bolt", "cork"] }
-    WORK, "item=${shard.item}"]
-  }
-  task "report" {
-    depends_on = ["charge"]
-    WORK]
-  }
-}
-job "load" {
-  COMMON
-  schedule { cron = "*/10 9 * * *" }
-  task "ready" {
-    exit_codes { skip = [99] }
-    WORK]
-  }
-  task "load" {
-    depends_on = ["ready"]
-    WORK, "since=${SINCE}"]
-  }
-}
-job "orders" {
-  COMMON
-  schedule { cron = "5 9 * * *" }
-  task "export" {
-    exit_codes { skip = [99] }
-    WORK]
-  }
-}
-job "customers" {
-  COMMON
-  schedule { cron = "45 9 * * *" }
-  task "export" {
-    WORK]
-  }
-}
-job "audit" {
-  COMMON
-  schedule { cron = "30 9 * * *" }
-  task "billed" {
-    driver  = "wait"
-    job     = "billing"
-    time    = timeadd(run.time, "-20m")
-    timeout = "4m"
-  }
-  task "check" {
-    depends_on = ["billed"]
-    WORK]
-  }
-}
-job "ship" {
-  FOLLOWER
-  after = ["orders"]
-  task "ship" {
-    WORK]
-  }
-}
-job "join" {
-  FOLLOWER
-  after = ["orders", "customers"]
-  # AFTER_WHEN
-  task "join" {
-    WORK]
-  }
-}
-`
+// effect says what a step does.
+type effect string
 
-// weekJob describes one of weekJobs. minutes are those of its schedule, and parts lists its tasks and shards.
-type weekJob struct {
-	name    string
-	minutes []int
-	parts   []string
+const (
+	// upserts may be repeated.
+	upserts effect = "upserts"
+	// charges must happen only once for a time.
+	charges effect = "charges"
+	// syncs also does the work of all earlier times.
+	syncs effect = "syncs"
+	// merges and appends load the period since a last success. appends must load each period only once.
+	merges  effect = "merges"
+	appends effect = "appends"
+	// checks exits with the skip code at the step's idle minute.
+	checks effect = "checks"
+	// claims exits with the skip code if it has already succeeded for the time.
+	claims effect = "claims"
+	// unmounts is a cleanup that removes all mounts of the job.
+	unmounts effect = "unmounts"
+)
+
+func (e effect) isOnce() bool { return e == charges || e == appends }
+func (e effect) isLoad() bool { return e == merges || e == appends }
+func (e effect) isGate() bool { return e == checks || e == claims }
+
+// medium says how a step passes its result to the steps that depend on it.
+type medium string
+
+const (
+	noResult medium = ""
+	// datedFile has the time in its name.
+	datedFile   medium = "a dated file"
+	inWorkspace medium = "the workspace"
+	// fixedPath and mount are the same for all runs. A reader cannot tell whose data they hold.
+	fixedPath medium = "a fixed path"
+	mount     medium = "a mount"
+	// token expires after half a period.
+	token medium = "a token"
+)
+
+func (m medium) isShared() bool { return m == fixedPath || m == mount }
+
+// step is a task that starts processes.
+type step struct {
+	name   string
+	needs  []*step
+	effect effect
+	result medium
+	// items has the items of the shards, or one empty string.
+	items     []string
+	sensitive bool
+	// truncates is set if the step sometimes succeeds with a result on which its readers fail.
+	truncates bool
+	// idleMinutes has the minutes of the times at which a condition or an exit code skips the step.
+	idleMinutes []string
+	// continues is set if the step also runs after a skipped one.
+	continues bool
+	// isCalled is set if the step belongs to the called job.
+	isCalled bool
+	// since is the reference from which a load begins.
+	since string
 }
 
-var weekJobList = []weekJob{
-	{"billing", []int{10}, []string{"prepare", "charge acme", "charge bolt", "charge cork", "report"}},
-	{"load", []int{0, 10, 20, 30, 40, 50}, []string{"ready", "load"}},
-	{"orders", []int{5}, []string{"export"}},
-	{"customers", []int{45}, []string{"export"}},
-	{"audit", []int{30}, []string{"check"}},
-	{"ship", nil, []string{"ship"}},
-	{"join", nil, []string{"join"}},
-}
-
-// week is a cluster that runs weekJobs, and what the test has done to it.
-type week struct {
-	*Cluster
-	seed       uint64
-	rng        *rand.Rand
-	zone       *time.Location
-	chat, hook *sendtest.Service
-	// began and ended bound the time with faults.
-	began, ended time.Time
-	pauses       map[string][]interval
-	kills        map[string][]time.Time
-	// story lists the faults, and the commands with their output.
-	story []string
-
-	// repaired ends the failures and the skips.
-	repaired atomic.Bool
-
-	mu    sync.Mutex
-	tries map[string]int
-	// skips has the attempts that have exited with skipExit.
-	skips map[model.AttemptRef]bool
-}
-
-type interval struct{ from, to time.Time }
-
-func newWeek(t *testing.T, seed uint64) *week {
-	zone, err := time.LoadLocation(weekZone)
-	if err != nil {
-		t.Fatal(err)
+// task returns the task of the main job that runs the step.
+func (s *step) task() string {
+	if s.isCalled {
+		return callTask
 	}
-	w := &week{seed: seed, rng: rand.New(rand.NewPCG(seed, 2)), zone: zone, pauses: map[string][]interval{}, kills: map[string][]time.Time{},
-		tries: map[string]int{}, skips: map[model.AttemptRef]bool{}}
-	nodes := 1 // a single node is three times as fast
-	if seed%5 == 0 {
-		nodes = 3
+	return s.name
+}
+
+// follows reports whether the step depends on another one, directly or not.
+func (s *step) follows(other *step) bool {
+	return slices.ContainsFunc(s.needs, func(n *step) bool { return n == other || n.follows(other) })
+}
+
+// hasWorkAt reports whether the step has anything to do for a time.
+func (s *step) hasWorkAt(at time.Time) bool {
+	return !slices.Contains(s.idleMinutes, at.Format("04")) && (s.continues || !slices.ContainsFunc(s.needs, func(n *step) bool { return !n.hasWorkAt(at) }))
+}
+
+// flow is a job, together with the job that it calls.
+type flow struct {
+	name string
+	// steps are in the order of their dependencies.
+	steps []*step
+	// upstream is the flow that this one follows. Without one, it has a schedule.
+	upstream *flow
+	makeUp   string
+	// forgets is set if few runs stay in memory.
+	forgets bool
+	// bug is the mistake in the current version, or nil.
+	bug *bug
+}
+
+// bug makes a step fail, or succeed with a bad result.
+type bug struct {
+	name string
+	step *step
+	// inDefault is set if the mistake is in the default of a param, and not in the task.
+	inDefault bool
+	// fixedAt is zero while the cluster has it.
+	fixedAt time.Time
+}
+
+func (f *flow) has(match func(*step) bool) bool { return slices.ContainsFunc(f.steps, match) }
+
+func (f *flow) calledJob() string { return f.name + "-sub" }
+
+func chance(rng *rand.Rand, percent int) bool { return rng.IntN(100) < percent }
+
+// generateFlows returns three scheduled flows, and a follower of the first.
+func generateFlows(rng *rand.Rand) []*flow {
+	first := generateFlow(rng, "alpha", nil)
+	return []*flow{first, generateFlow(rng, "beta", nil), generateFlow(rng, "gamma", nil), generateFlow(rng, "delta", first)}
+}
+
+func generateFlow(rng *rand.Rand, name string, upstream *flow) *flow {
+	f := &flow{name: name, upstream: upstream, forgets: chance(rng, 25)}
+	effects := oneOf(rng, []effect{syncs}, []effect{upserts}, []effect{upserts, merges}, []effect{upserts, upserts, charges},
+		[]effect{upserts, upserts, charges}, []effect{upserts, charges, merges, appends})
+	if upstream != nil && upstream.makeUp != "" && upstream.makeUp != "keep" {
+		// A job that may be repeated starts its follower again.
+		effects = slices.DeleteFunc(effects, effect.isOnce)
 	}
-	w.Cluster = NewCluster(t, Options{Nodes: nodes, Stretch: weekStretch, Work: w.outcomeOf})
-	w.Wait("the format", time.Hour, func() bool { return w.settings().Format == model.Format })
-	services := w.addReceivers(model.ReceiverSpec{Name: "chat", Kind: model.ReceiverSlack}, model.ReceiverSpec{Name: "hook", Kind: model.ReceiverWebhook})
-	w.chat, w.hook = services[0], services[1]
-	w.nextMorning()
-	w.began = time.Now().In(zone)
-
-	file := w.file()
-	out, code := w.rotaWith(file, "apply", "-")
-	if code != 0 && strings.Contains(out, `"same_day"`) {
-		out, code = w.rotaWith(strings.Replace(file, "# AFTER_WHEN", `after_when = "same_day"`, 1), "apply", "-")
+	media := oneOf(rng, []medium{datedFile, noResult}, []medium{inWorkspace}, []medium{fixedPath, datedFile}, []medium{fixedPath},
+		[]medium{mount, datedFile}, []medium{token, datedFile})
+	if chance(rng, 30) {
+		f.addGate(rng, effects[0] == syncs)
 	}
-	if code != 0 {
-		t.Fatal(out)
+	count, calledFrom := 1+rng.IntN(4), -2
+	if chance(rng, 30) {
+		calledFrom = rng.IntN(count)
 	}
-	return w
-}
-
-// file returns the job file. The seed selects the kind of last success, and how soon runs and outcomes go to the archive.
-func (w *week) file() string {
-	history := []string{"history { runs = 1 }", "history {\nruns = 1\noutcomes = \"36h\"\n}", ""}[w.seed%3]
-	follower := history + "\nparam \"dry_run\" { default = \"false\" }"
-	return strings.NewReplacer(
-		"COMMON", follower+"\ntimezone = \""+weekZone+"\"", "FOLLOWER", follower,
-		"SINCE", []string{model.LastSuccessReference, model.TaskLastSuccessReference}[w.seed%2],
-		"WORK", `command = "/bin/work"`+"\n"+`args = ["time=${run.time}", "dry=${params.dry_run}"`,
-	).Replace(weekJobs)
-}
-
-func (w *week) notef(format string, args ...any) {
-	w.story = append(w.story, time.Now().UTC().Format(time.RFC3339)+" "+fmt.Sprintf(format, args...))
-}
-
-// rota runs a command of the real command line, and returns all that it has printed, and its exit code.
-func (w *week) rota(args ...string) (string, int) { return w.rotaWith("", args...) }
-
-func (w *week) rotaWith(stdin string, args ...string) (string, int) {
-	w.Wait("a leader", w.scale(time.Minute), w.settled)
-	root := cli.New(cli.Options{NoCompletion: true, NewClient: func(string) (*api.Client, error) {
-		return api.NewClientOver("http://"+w.Leader().IP+":7700", w.Net.dialer(clientIP, nil))
-	}})
-	var stdout, stderr bytes.Buffer
-	code := cli.Main(context.Background(), root, args, strings.NewReader(stdin), &stdout, &stderr)
-	out := stdout.String() + stderr.String()
-	w.notef("$ rota %s\n%s", strings.Join(args, " "), out)
-	return out, code
-}
-
-// deed is one process, described by its arguments and its result.
-type deed struct {
-	Start
-	// part is the task, followed by the item if it has one.
-	part string
-	// time is run.time, in the zone in which the task has received it.
-	time time.Time
-	dry  bool
-}
-
-func deedOf(s Start) deed {
-	text, _ := s.told("time")
-	item, _ := s.told("item")
-	at, _ := time.Parse(time.RFC3339, text)
-	return deed{Start: s, part: strings.TrimSpace(s.Ref.Task + " " + item), time: at, dry: slices.Contains(s.Argv, "dry=true")}
-}
-
-// outcomeOf decides what a process does. It depends on the seed, the work and the number of earlier tries.
-func (w *week) outcomeOf(req proc.StartRequest) Outcome {
-	d := deedOf(Start{Argv: req.Argv, Job: variable(req, "ROTA_JOB"), Ref: model.AttemptRef{Task: variable(req, "ROTA_TASK")}})
-	work := fmt.Sprint(d.Job, d.part, d.time.Unix(), d.dry)
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.tries[work]++
-	hash := fnv.New64a()
-	fmt.Fprint(hash, work, w.tries[work])
-	chance := rand.New(rand.NewPCG(w.seed, hash.Sum64())).IntN(100)
-	maySkip, isScheduled := d.Job == "orders" || d.part == "ready", d.time.Truncate(weekStep).Equal(d.time)
-	switch {
-	case maySkip && !isScheduled && !d.dry, maySkip && chance >= 88 && !w.repaired.Load():
-		ref, _ := fsm.ParseAttemptRef(req.ID)
-		w.skips[ref] = true
-		return Outcome{After: weekWork, ExitCode: skipExit}
-	case chance < 25 && (d.Job != "billing" || chance < 12) && !w.repaired.Load():
-		return Outcome{After: weekWork, ExitCode: 1}
+	for i := range count {
+		s := &step{name: fmt.Sprint("t", i+1), effect: oneOf(rng, effects...), items: []string{""}, isCalled: i == calledFrom || i == calledFrom+1}
+		f.connect(rng, s)
+		f.equip(rng, s, media, i == count-1)
+		f.steps = append(f.steps, s)
 	}
-	return Outcome{After: weekWork}
-}
-
-// nextMorning switches the cluster off until shortly before the next working hour.
-func (w *week) nextMorning() {
-	year, month, day := time.Now().In(w.zone).Date()
-	morning := time.Date(year, month, day+1, 9, 0, 0, 0, w.zone).Add(-weekStep / 2)
-	w.outage(w.Nodes(), time.Until(morning)-weekStep)
-	w.Run(time.Until(morning))
-}
-
-// suffer injects random faults for some days, and then repairs the jobs and ends all pauses.
-func (w *week) suffer() {
-	for day := range weekDays {
-		if day > 0 {
-			w.nextMorning()
-		}
-		for evening := time.Now().Add(time.Hour + weekStep); time.Now().Before(evening); {
-			w.act()
-			w.Run(time.Until(time.Now().Add(weekStep/2 + time.Second).Truncate(weekStep).Add(weekStep / 2)))
+	if f.has(func(s *step) bool { return s.result == mount }) {
+		f.steps = append(f.steps, &step{name: "cleanup", effect: unmounts, items: []string{""}, needs: slices.Clone(f.steps), continues: true})
+	}
+	for _, s := range f.steps {
+		// In a workspace, a later failure keeps the last success from advancing, so the next run loads the period again. A follower
+		// loads a period again when its upstream job succeeds late.
+		if s.effect == appends && (f.hasWorkspace() || upstream != nil) {
+			s.effect = merges
 		}
 	}
-	w.ended = time.Now()
-	w.repaired.Store(true)
-	for _, job := range weekJobList {
-		w.setPaused(job.name, false)
-	}
+	f.makeUp = oneOf(rng, f.trueMakeUps()...)
+	return f
 }
 
-func (w *week) act() {
-	job := weekJobList[w.rng.IntN(len(weekJobList))]
-	switch chance := w.rng.IntN(100); {
-	case chance < 8:
-		nodes := w.Nodes()
-		if chance >= 3 {
-			nodes = nodes[w.rng.IntN(len(nodes)):][:1]
-		}
-		w.Run(weekStep/2 + time.Duration(w.rng.IntN(70)-10)*time.Second) // a process is often running then
-		w.outage(nodes, time.Duration(1+w.rng.IntN(40))*time.Minute)
-		w.Run(weekStep)
-	case chance < 15:
-		w.setPaused(job.name, true)
-	case chance < 25 && job.minutes != nil && job.name != "audit": // it would wait for a time that does not exist
-		w.rota("run", job.name, "--param", "dry_run=true")
-	case chance < 33:
-		w.rota("run", "orders") // it has nothing to export, and skips
-	case chance < 50:
-		w.runByHand(job)
-	default:
-		w.setPaused(job.name, false)
+// someMinutes returns the minutes of every third scheduled time.
+func someMinutes(rng *rand.Rand) (minutes []string) {
+	period := int(jobPeriod.Minutes())
+	for minute := rng.IntN(3) * period; minute < 60; minute += 3 * period {
+		minutes = append(minutes, fmt.Sprintf("%02d", minute))
 	}
+	return minutes
 }
 
-// outage kills nodes, and starts them again after the given time.
-func (w *week) outage(nodes []*Node, length time.Duration) {
-	for _, n := range nodes {
-		w.notef("%s is killed for %s", n.Name, length)
-		w.kills[n.Name] = append(w.kills[n.Name], time.Now())
-		n.Kill()
+// addGate adds a first step with a skip code.
+func (f *flow) addGate(rng *rand.Rand, isSync bool) {
+	gate := &step{name: "gate", effect: checks, items: []string{""}, idleMinutes: someMinutes(rng)}
+	if !isSync && chance(rng, 60) {
+		gate.effect, gate.idleMinutes, gate.result, gate.sensitive = claims, nil, datedFile, chance(rng, 50)
 	}
-	w.Run(length)
-	for _, n := range nodes {
-		n.Start()
-	}
+	f.steps = append(f.steps, gate)
 }
 
-func (w *week) setPaused(job string, paused bool) {
-	pauses := w.pauses[job]
-	switch isPaused := len(pauses) > 0 && pauses[len(pauses)-1].to.IsZero(); {
-	case paused && !isPaused:
-		w.rota("pause", job)
-		w.pauses[job] = append(pauses, interval{from: time.Now()})
-	case !paused && isPaused:
-		w.rota("resume", job)
-		pauses[len(pauses)-1].to = time.Now()
+// connect chooses the dependencies of a new step.
+func (f *flow) connect(rng *rand.Rand, s *step) {
+	if len(f.steps) == 0 {
+		return
 	}
-}
-
-// runByHand starts a run for a past time of a job, if there is one of which no part has succeeded.
-func (w *week) runByHand(job weekJob) {
-	deeds := w.deeds()
-	times := slices.DeleteFunc(w.timesOf(job, time.Now()), func(at time.Time) bool {
-		return slices.ContainsFunc(deeds, func(d deed) bool {
-			return d.Job == job.name && d.time.Equal(at) && (d.Outcome == model.AttemptSucceeded || d.End.IsZero())
-		})
+	last := f.steps[len(f.steps)-1]
+	if s.isCalled && last.isCalled {
+		s.needs = []*step{last}
+		return
+	}
+	// A step that depends on the call depends on the last step of the called job.
+	earlier := slices.DeleteFunc(slices.Clone(f.steps), func(e *step) bool {
+		return e.isCalled && f.has(func(later *step) bool { return later.isCalled && later.follows(e) })
 	})
-	if len(times) > 0 {
-		w.rota("run", job.name, "--time", times[w.rng.IntN(len(times))].Format(time.RFC3339))
+	switch other := oneOf(rng, earlier...); rng.IntN(10) {
+	case 0:
+		if f.steps[0].effect.isGate() {
+			s.needs = f.steps[:1:1]
+		}
+	case 1, 2:
+		s.needs = []*step{other}
+	case 3, 4:
+		s.needs = slices.Compact([]*step{other, last})
+	default:
+		s.needs = []*step{last}
 	}
 }
 
-// timesOf returns the scheduled times of a job from the start of the week until the given time.
-func (w *week) timesOf(job weekJob, until time.Time) (times []time.Time) {
-	for at := w.began.Add(weekStep).Truncate(weekStep); at.Before(until); at = at.Add(weekStep) {
-		if at.Hour() == 9 && slices.Contains(job.minutes, at.Minute()) {
-			times = append(times, at)
-		}
+// equip gives a new step its shards, its result and its condition.
+func (f *flow) equip(rng *rand.Rand, s *step, media []medium, isLast bool) {
+	switch {
+	case s.effect == appends:
+		s.since = "run.task_last_success"
+	case s.effect == merges:
+		s.since = oneOf(rng, "run.task_last_success", "run.last_success")
+	case chance(rng, 25) || isLast && chance(rng, 25):
+		s.items = []string{"a", "b"}
+	case !isLast:
+		s.result = oneOf(rng, media...)
+		s.sensitive, s.truncates = s.result == token, s.result != noResult && chance(rng, 20)
 	}
-	return times
+	if s.effect != syncs && !s.isCalled {
+		if chance(rng, 15) {
+			s.idleMinutes = someMinutes(rng)
+		}
+		s.continues = len(s.needs) > 0 && chance(rng, 15)
+	}
 }
 
-// deeds returns the processes that have done real work, or tried to.
-func (w *week) deeds() (deeds []deed) {
-	for _, s := range w.Record.Starts() {
-		if d := deedOf(s); !d.dry {
-			deeds = append(deeds, d)
+func (f *flow) hasWorkspace() bool {
+	return f.has(func(s *step) bool { return s.result == inWorkspace })
+}
+
+// trueMakeUps returns the values of make_up that are true of the flow.
+func (f *flow) trueMakeUps() []string {
+	values := []string{""}
+	if !f.has(func(s *step) bool { return s.result.isShared() || s.truncates || s.effect == appends }) {
+		values = append(values, "keep")
+	}
+	if !f.has(func(s *step) bool { return s.effect.isOnce() || s.effect == claims }) {
+		values = append(values, "again")
+	}
+	if f.has(func(s *step) bool { return s.effect == syncs }) {
+		values = append(values, "next_run", "next_run")
+	}
+	return values
+}
+
+// file returns the job file of the current version.
+func (f *flow) file() string {
+	var main, called []string
+	for _, s := range f.steps {
+		if s.isCalled && called == nil {
+			main = append(main, block(`task "`+callTask+`"`, append(order(s, false), `driver = "job"`, fmt.Sprintf("job = %q", f.calledJob()),
+				"params = { dry_run = params.dry_run, setting = params.setting }")...))
+		}
+		if s.isCalled {
+			called = append(called, f.taskOf(s))
+		} else {
+			main = append(main, f.taskOf(s))
 		}
 	}
-	return deeds
+	setting, head := "good", []string{`schedule { cron = "*/5 * * * *" }`}
+	if f.bug != nil && f.bug.inDefault {
+		setting = f.bug.name
+	}
+	if f.upstream != nil {
+		head = []string{fmt.Sprintf("after = [%q]", f.upstream.name)}
+	}
+	if f.makeUp != "" {
+		head = append(head, fmt.Sprintf("make_up = %q", f.makeUp))
+	}
+	if f.forgets {
+		head = append(head, "history { runs = 3 }")
+	}
+	common := []string{`param "dry_run" { default = "false" }`, fmt.Sprintf(`param "setting" { default = %q }`, setting)}
+	if f.hasWorkspace() && f.has(func(s *step) bool { return !s.isCalled }) {
+		head = append(head, "workspace = true")
+	}
+	text := block(fmt.Sprintf("job %q", f.name), slices.Concat(head, common, main)...)
+	if called != nil {
+		text += block(fmt.Sprintf("job %q", f.calledJob()), slices.Concat([]string{fmt.Sprint("workspace = ", f.hasWorkspace())}, common, called)...)
+	}
+	return text
+}
+
+func (f *flow) taskOf(s *step) string {
+	lines, args := order(s, s.isCalled), `"time=${run.time}", "dry=${params.dry_run}", "setting=${params.setting}"`
+	if f.bug != nil && f.bug.step == s && !f.bug.inDefault {
+		args += `, "code=` + f.bug.name + `"`
+	}
+	if s.since != "" {
+		args += `, "since=${` + s.since + `}"`
+	}
+	if len(s.items) > 1 {
+		args += `, "item=${shard.item}"`
+		lines = append(lines, "shards { items = "+quotedList(s.items)+" }")
+	}
+	if s.effect.isGate() {
+		lines = append(lines, fmt.Sprintf("exit_codes { skip = [%d] }", skipExit))
+	} else if s.idleMinutes != nil {
+		lines = append(lines, "when = !contains("+quotedList(s.idleMinutes)+`, formatdate("mm", run.time))`)
+	}
+	if s.sensitive {
+		lines = append(lines, "sensitive = true")
+	}
+	return block(fmt.Sprintf("task %q", s.name), append(lines, `command = "/bin/work"`, "args = ["+args+"]")...)
+}
+
+// order returns the attributes that place a step in the main job, or in the called one.
+func order(s *step, inCalledJob bool) []string {
+	var names []string
+	for _, n := range s.needs {
+		if !inCalledJob {
+			names = append(names, n.task())
+		} else if n.isCalled {
+			names = append(names, n.name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	dependsOn := "depends_on = " + quotedList(slices.Compact(names))
+	switch {
+	case s.effect == unmounts:
+		return []string{dependsOn, `run_if = "all_done"`, "run_if_stopped = true", `timeout = "1m"`}
+	case s.continues:
+		return []string{dependsOn, `run_if = "success_or_skipped"`}
+	}
+	return []string{dependsOn, `run_if = "all_success"`}
+}
+
+func block(header string, lines ...string) string {
+	return header + " {\n" + strings.Join(lines, "\n") + "\n}\n"
+}
+
+func quotedList(values []string) string { return `["` + strings.Join(values, `", "`) + `"]` }
+
+// String describes the flow with one line for each step.
+func (f *flow) String() string {
+	text := fmt.Sprintf("job %s, make_up %q", f.name, f.makeUp)
+	if f.upstream != nil {
+		text += ", after " + f.upstream.name
+	}
+	if f.forgets {
+		text += ", short history"
+	}
+	for _, s := range f.steps {
+		text += fmt.Sprintf("\n  %s %s", s.name, s.effect)
+		add := func(applies bool, format string, args ...any) {
+			if applies {
+				text += fmt.Sprintf(format, args...)
+			}
+		}
+		add(s.since != "", " since %s", s.since)
+		for _, n := range s.needs {
+			add(true, ", after %s", n.name)
+		}
+		add(s.continues, " even if skipped")
+		add(s.result != noResult, ", writes %s", s.result)
+		add(s.truncates, ", may truncate it")
+		add(s.sensitive, ", sensitive")
+		add(len(s.items) > 1, ", sharded")
+		add(s.idleMinutes != nil, ", idle at the minutes %s", s.idleMinutes)
+		add(s.isCalled, ", in job %s", f.calledJob())
+	}
+	return text
 }

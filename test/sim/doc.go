@@ -45,12 +45,13 @@
 //
 // # Following the advice
 //
-// TestAdviceDoesAllWorkOnce gives billing, an incremental load, two followers and a waiter six days of random failures,
-// skips, pauses, outages and manual runs. It then takes the commands from the alerts and from "rota why", and runs them
-// with the real command line, for at most three rounds. Only the records of the processes and the received messages
-// decide whether all work was done exactly once. A failed seed prints its faults, commands, messages and processes.
+// TestAdviceDoesAllWorkOnce generates jobs (advicejobs_test.go), and simulates what their processes read and write
+// (adviceworld_test.go). The jobs suffer failures, broken versions, pauses, side runs and a restore. An operator then runs
+// the commands that alerts, "rota why" and "rota heal" print (adviceoperator_test.go), and answers their questions from
+// what the author of the job knows (advicetruth_test.go). The judge compares rota's claims with the effects of the
+// processes (advicejudge_test.go). A failed seed prints the job and the end of its story.
 //
-//	ROTA_SIM_SEEDS=200 go test -run TestAdviceDoesAllWorkOnce ./test/sim    100 seeds; ROTA_SIM_SEED selects one
+//	ROTA_SIM_SEEDS=200 go test -v -run TestAdviceDoesAllWorkOnce ./test/sim    also counts the questions; ROTA_SIM_SEED selects one seed
 //
 // # Limits
 //

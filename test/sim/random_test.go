@@ -73,7 +73,12 @@ var effectWithin = map[Effect]int{
 
 // forEachSeed runs a parallel subtest for each seed that the environment selects. fewer divides their number.
 func forEachSeed(t *testing.T, fewer int, test func(t *testing.T, seed uint64)) {
-	first, count := number(t, "ROTA_SIM_FIRST", 1), max(number(t, "ROTA_SIM_SEEDS", sized(2, 10))/fewer, 1)
+	runSeeds(t, max(number(t, "ROTA_SIM_SEEDS", sized(2, 10))/fewer, 1), test)
+}
+
+// runSeeds runs a parallel subtest for each of count seeds, unless the environment names a single one.
+func runSeeds(t *testing.T, count int, test func(t *testing.T, seed uint64)) {
+	first := number(t, "ROTA_SIM_FIRST", 1)
 	if one := number(t, "ROTA_SIM_SEED", 0); one != 0 {
 		first, count = one, 1
 	}

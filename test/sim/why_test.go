@@ -77,18 +77,30 @@ func TestBackfillOverFailovers(t *testing.T) {
 }
 
 // Otherwise each round of repairs would reveal only one of the awaited times.
-//
-//rota:suite long
 func TestWhyNamesWhatEachFailedWaitNeeds(t *testing.T) {
+	const jobs = `
+job "billing" {
+  paused = true
+  schedule { cron = "30 * * * *" }
+  task "charge" { command = "/bin/work" }
+}
+job "audit" {
+  schedule { cron = "50 * * * *" }
+  task "billed" {
+    driver  = "wait"
+    job     = "billing"
+    time    = timeadd(run.time, "-20m")
+    timeout = "4m"
+  }
+}`
 	synctest.Test(t, func(t *testing.T) {
-		w := newWeek(t, 1)
-		w.repaired.Store(true)
-		w.setPaused("billing", true)
-		for range 3 {
-			w.Run(time.Hour)
-			w.nextMorning()
+		c := NewCluster(t, Options{Nodes: 1, Stretch: 60})
+		c.Wait("the format", time.Hour, func() bool { return c.settings().Format == model.Format })
+		if out, code := c.commandLine(jobs, "apply", "-"); code != 0 {
+			t.Fatal(out)
 		}
-		why, _ := w.rota("why", "audit")
+		c.Run(3 * time.Hour)
+		why, _ := c.commandLine("", "why", "audit")
 		if n := strings.Count(why, "rota heal billing --reason paused"); n != 3 {
 			t.Errorf("the explanation names %d of 3 skipped times:\n%s", n, why)
 		}
