@@ -189,7 +189,7 @@ func TestSecretValuesAreNeitherStoredNorShown(t *testing.T) {
 	restored := startWithWorker(t, cluster.Options{Nodes: 1, KeyFile: newKeyFile})
 	ask(t, restored, restored.Nodes[0], "backup", "restore", backup)
 	s.write("received", "")
-	ask(t, restored, restored.Nodes[0], "retry", id)
+	ask(t, restored, restored.Nodes[0], "retry", id, "--keep")
 	s.awaitRun(restored, id, model.RunSucceeded, afterRetry...)
 	s.stopAndSearch(restored)
 }

@@ -68,7 +68,7 @@ func (b *pipelineBench) checkOriginalTime() {
 	b.rota("backfill", "close", "--from", "2026-10-15T00:00:00Z", "--to", "2026-11-15T00:00:00Z") // October 31 is a Saturday
 	b.wantOutput(b.backfilled("close", 1)[0].ID, "t", "2026-10 2026-11")
 	b.awaitText("2026-10-31T18:00:00Z", "logs", "after-close")
-	b.wantOutput(b.start("close", "--time", "2026-11-02T18:00:00Z"), "t", "2026-10 2026-11")
+	b.wantOutput(b.start("close", "--time", "2026-11-02T18:00:00Z", "--again"), "t", "2026-10 2026-11")
 }
 
 func (b *pipelineBench) checkSensitiveValues(values *valueServer) {
