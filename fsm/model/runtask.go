@@ -116,7 +116,7 @@ type RunTask struct {
 	IdleCalls int `codec:"ic,omitempty" json:"-"`
 	// Omitted is set if the task is not part of its run, and is therefore skipped. It is the result that stands in for the
 	// task's own: succeeded or skipped.
-	Omitted TaskState `codec:"om,omitempty" json:"omitted,omitempty"`
+	Omitted TaskState `codec:"om,omitempty" json:"omitted_as,omitempty"`
 	// Passed is set once an omitted task has let its dependents run.
 	Passed bool `codec:"ps,omitempty" json:"-"`
 }

@@ -65,7 +65,9 @@ func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 			place := placeOf(t.Name)
 			column.Cells = append(column.Cells, make([]string, len(grid.Tasks)-len(column.Cells))...)
 			column.Durations = append(column.Durations, make([]model.Duration, len(grid.Tasks)-len(column.Durations))...)
-			column.Cells[place] = string(t.State)
+			if column.Cells[place] = string(t.State); t.Omitted != "" {
+				column.Cells[place] = api.CellOmitted
+			}
 			column.Durations[place], _ = t.Took()
 		}
 		grid.Columns = append(grid.Columns, column)

@@ -198,9 +198,12 @@ type GridColumn struct {
 	// RunID is the ID of the run, if there is one.
 	RunID string `json:"run_id,omitempty"`
 	// Cells holds the state of each task, in the order of the grid's tasks. An empty string means that the run had no
-	// such task. The list can be shorter than the list of tasks.
+	// such task, and omitted that the task was not part of the run. The list can be shorter than the list of tasks.
 	Cells []string `json:"cells,omitempty"`
 	// Durations holds the duration of each task, in the order of cells. It is 0s for a task that has not started or not
 	// ended, and excludes the time between a failure and a retry.
 	Durations []model.Duration `json:"durations,omitempty"`
 }
+
+// CellOmitted is the value in GridColumn.Cells for a task that was not part of its run.
+const CellOmitted = "omitted"
