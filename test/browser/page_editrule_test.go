@@ -30,7 +30,7 @@ type fieldChange struct{ value, path string }
 // stands for a control that rightly changes several attributes, or that has no valid change for all objects.
 var fieldChanges = map[string]fieldChange{
 	"description": {"+!", "^description$"}, "overlap": {"replace", "^overlap$"}, "run-timeout": {"+1", "^timeout$"},
-	"shared_with": {"+, more", "^shared_with$"}, "job-timezone": {"Asia/Tokyo", "^timezone$"},
+	"shared_with": {"+, more", "^shared_with$"}, "job-timezone": {"Asia/Tokyo", "^timezone$"}, "make_up": {"again", "^make_up$"},
 	"time": {"11:11", `\] cron$`}, "day": {"+0", `\] cron$`}, "cron": {"+,6", `\] cron$`}, "Days of the week": {"", `\] cron$`},
 	"every": {"+1", `\] every$`}, "timezone": {"Asia/Tokyo", `\] timezone$`},
 	"user": {"+x", `" user$`}, "shell": {"/bin/dash", `" shell$`}, "command": {"+x", `command$`}, "arg": {"+x", `" args$`},

@@ -82,8 +82,7 @@ func testMakeUp(t *testing.T, s *site) {
 	tab.WaitText("tbody", "heal failed")
 
 	s.apply(job(never, "b", "true"))
-	makeUp("Times that need your decision: 1")
-	tab.WaitText(".preview code", "--from-task charge")
+	makeUp("needs your decision for 1 time")
 	keepPictures(tab, "undecided")
 	tab.Press("Escape")
 	for _, language := range [][3]string{{"zh", "补跑", "任务 charge 在成功之后已被修改"}, {"en", "Make up times", "task charge has changed"}} {
@@ -93,11 +92,8 @@ func testMakeUp(t *testing.T, s *site) {
 		tab.Press("Escape")
 	}
 	openAction(tab, "Make up times")
-	tab.WaitText(".preview", "Times that need your decision: 1")
-	expectRefusal(tab, "cannot be resumed safely")
-	tab.Run(`document.querySelector("[name=again]").focus()`)
-	tab.Press(" ")
-	tab.WaitText(".preview", "It gets a new run")
+	expectRefusal(tab, "Choose an answer")
+	answer(tab, "again", "It gets a new run")
 	submit(tab)
 	tab.WaitText("tbody", "healed")
 	if charged, err := os.ReadFile(dir + "/charged"); string(charged) != "a\nb\n" {
@@ -155,12 +151,17 @@ func testFollower(t *testing.T, s *site) {
 		task "main" { command = "false" }
 	}`)
 	s.start("lead")
-	for job, action := range map[string]string{"told": "Retry", "trail": "Make up times"} {
+	for job, preview := range map[string]string{"told": "which keeps its params", "trail": "It gets a new run"} {
 		tab := s.tab(t, "/ui/ledger?q="+job)
 		tab.WaitText("tbody", "failed")
 		tab.Click("tbody a[href*=open]")
 		tab.WaitText("dialog .facts", "Upstream run")
-		tab.WaitFor("the only action is "+action, `[...document.querySelectorAll("dialog .actions button")].map(b => b.textContent) == `+quoted(action))
+		tab.ClickText("dialog button", "Make up times")
+		if awaitPreview(tab, preview); job == "told" {
+			answer(tab, "retry", "This run is retried")
+			tab.Click("dialog button[type=submit]")
+			s.await(`"retries": 1`, "runs", job, "-o", "json")
+		}
 	}
 	if account := s.rota("account", "trail", "-o", "json"); !regexp.MustCompile(`"due": 1`).MatchString(account) || regexp.MustCompile(`other_runs`).MatchString(account) {
 		t.Errorf("the follower's run is not counted once: %s", account)

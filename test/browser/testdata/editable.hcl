@@ -96,6 +96,7 @@ job "timed" {
   late_after        = "2m"
   overlap           = "queue"
   overlap_by        = ["mode"]
+  make_up           = "keep"
   region            = "eu"
   region_policy     = "prefer"
   placement         = "least_loaded"

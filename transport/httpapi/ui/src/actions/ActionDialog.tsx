@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { asApiError } from "../api/client";
+import { ApiError, asApiError } from "../api/client";
 import { denial, type Right } from "../api/identity";
 import { Dialog } from "../components/Dialog";
 import { Icon, type IconName } from "../components/Icon";
@@ -34,6 +34,8 @@ export interface Action {
   effect?: (n: number) => string;
   /** Called when it has been done to any of them: a second press must not do it to those again. */
   onDone?: () => void;
+  /** After a refusal with this reason, the dialog offers a checkbox with the name "anyway". */
+  override?: { reason: string; label: string };
 }
 
 /** The rows of a list to which an action is applied. */
@@ -117,7 +119,7 @@ const atOnce = 3;
 const maxNamed = 60;
 const maxFailures = 3;
 
-type Failures = Map<Target, string>;
+type Failures = Map<Target, ApiError>;
 
 /** Works through the targets for as long as the dialog is open. */
 async function performAll(
@@ -134,13 +136,13 @@ async function performAll(
       try {
         result = await target.perform(form);
       } catch (error) {
-        failures.set(target, asApiError(error).message);
+        failures.set(target, asApiError(error));
       }
       onProgress(queue.length, result);
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
-  for (const target of queue) failures.set(target, t("Not attempted, because the dialog was closed."));
+  for (const target of queue) failures.set(target, new ApiError(t("Not attempted, because the dialog was closed.")));
   return failures;
 }
 
@@ -199,7 +201,7 @@ function Names({ of: targets }: { of: Target[] }) {
 /** Shows each message once, however many targets have failed with it. `named` adds the first of those targets. */
 function FailureNotice({ failures, named }: { failures: Failures; named: boolean }) {
   if (failures.size === 0) return null;
-  const groups = [...Map.groupBy(failures.keys(), (target) => failures.get(target))];
+  const groups = [...Map.groupBy(failures.keys(), (target) => failures.get(target)?.message)];
   const others = groups.slice(maxFailures).flatMap(([, targets]) => targets);
   const label = ([first, ...rest]: Target[]) =>
     [first?.name, rest.length > 0 && t("and {n} more", { n: rest.length })].filter(Boolean).join(" ");
@@ -238,14 +240,16 @@ function Form({ action }: { action: Request }) {
       toast(doneText(action, changed.current));
     } else if (asked.value !== action) {
       toast(
-        `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure}`,
+        `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure.message}`,
       );
     }
   };
   const element = useRef<HTMLFormElement>(null);
   // In a long form, a failure would appear below the visible part.
   useLayoutEffect(() => {
-    if (failures.size > 0) element.current?.querySelector(":scope > .notice.bad")?.scrollIntoView({ block: "nearest" });
+    if (failures.size === 0) return;
+    element.current?.querySelector(":scope > .notice.bad")?.scrollIntoView({ block: "nearest" });
+    element.current?.dispatchEvent(new Event("input")); // repeats the preview, which may have a new question
   }, [failures]);
   // Many names come last, so that they do not push the fields and the messages out of sight.
   const isBulk = action.targets.length > 1;
@@ -256,13 +260,20 @@ function Form({ action }: { action: Request }) {
         ref={element}
         onSubmit={(event) => {
           event.preventDefault();
-          if (!off) void submit(new FormData(event.currentTarget));
+          const awaitsPreview = event.currentTarget.querySelector("[aria-busy=true] .question input:checked");
+          if (!off && !awaitsPreview) void submit(new FormData(event.currentTarget));
         }}
       >
         {isBulk ? <TargetCount left={targets.length} total={action.targets.length} /> : <Names of={targets} />}
         <LeftOut action={action} />
         {action.body}
         <FailureNotice failures={failures} named={isBulk} />
+        {action.override && [...failures.values()].some(({ reason }) => reason === action.override?.reason) && (
+          <label class="check">
+            <input type="checkbox" name="anyway" />
+            {action.override.label}
+          </label>
+        )}
         {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
         {isBulk && <Names of={targets} />}
         <div class="actions">

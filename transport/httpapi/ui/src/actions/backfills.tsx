@@ -1,27 +1,27 @@
 // Runs for past times: backfill covers any time of a job's schedules, and heal covers the times whose work is not done.
 
-import { ApiError, send } from "../api/client";
+import type { ComponentChildren } from "preact";
+import { ApiError, asApiError, send } from "../api/client";
 import { ownNamespace } from "../api/identity";
-import type { Backfilled, BackfilledJob, Fire, Job, UndoneTime, Unqueued } from "../api/schema";
+import type { Answer, Backfilled, BackfilledJob, BackfillParams, Fire, Job, Question, UndoneTime, Unqueued } from "../api/schema";
 import { Badge, reasonText } from "../components/Badge";
+import { RunLink } from "../components/Links";
 import { millis, Time } from "../components/Time";
 import { localised } from "../components/Words";
-import { language, t, word } from "../i18n/i18n";
+import { t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
-import { jobApi, jobId, jobLabel, url, type Params } from "../urls";
+import { jobApi, jobId, jobLabel, url, type JobId, type Params } from "../urls";
 import { field, type Action } from "./ActionDialog";
-import { Check, Field, optionalField, Select, timeField, TimeField } from "./fields";
+import { Field, optionalField, Select, timeField, TimeField } from "./fields";
 import { inNamespaceOf } from "./jobs";
-import { Preview } from "./Preview";
-import { retry } from "./runs";
+import { Preview, refusalOf } from "./Preview";
+import { answerTo, maxListed, PreviewLimit, Questions, Remaining, Unanswered } from "./Question";
+import { Plan, planRetry, withAnswer } from "./retryPlan";
 import { givenParams, ParamFields } from "./start";
 
 export const skipReasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "restored"];
-
-/** The preview lists this many jobs and times, and makes a dry run for at most this many rows of the ledger. */
-const maxListed = 10;
 
 function JobTimes({ job }: { job: BackfilledJob }) {
   const id = jobId(job);
@@ -44,61 +44,113 @@ function TimePlan({ time }: { time: UndoneTime }) {
       <Badge state={time.state} /> {jobLabel(id)} <Time at={time.time} job={id} />{" "}
       <strong>{time.left_out ? t("Left out:") : plan}</strong> {localised(time.left_out ?? "", id)}{" "}
       {time.may_have_run && t("Its result was lost, so its work may have been done.")}
-      {time.fix && (
-        <>
-          <br />
-          <code>{time.fix}</code>
-        </>
-      )}
     </p>
   );
 }
 
-/** `again` says whether the person has chosen new runs, which leaves no time undecided. */
-function summaryOf(responses: Backfilled[], again: boolean) {
-  const sum = (key: "queued" | "left_out" | "undecided") => responses.reduce((all, response) => all + (response[key] ?? 0), 0);
-  const [undecided, done] = [sum("undecided"), sum("left_out") - sum("undecided")];
-  const times = responses.flatMap((response) => response.times ?? []).sort((a, b) => Number(!a.left_out) - Number(!b.left_out));
-  const jobs = responses.flatMap((response) => response.jobs);
+/** A heal or a backfill with the answers that the form has for its questions. */
+interface MakeUp extends Pick<Backfilled, "jobs"> {
+  times: UndoneTime[];
+  questions: Question[];
+  /** The effects of answers that are retries of single runs, and the refusals of answers. */
+  others: ComponentChildren[];
+  /** Resolves to the number of runs that it has queued. */
+  start: () => Promise<number>;
+}
+
+/** Sends a heal or a backfill with further parameters. `job` limits a heal to the job of a question. */
+type Request = (more: Params, answer?: Answer, job?: Params) => Promise<Backfilled>;
+
+/** Each answer is a request of its own, which takes the place of the original request for its job. */
+async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
+  const whole = await request({ dry_run: true });
+  const questions = whole.questions?.filter((question) => !!question) ?? [];
+  const plan = {
+    jobs: whole.jobs,
+    times: whole.times ?? [],
+    questions: [...questions],
+    others: [] as ComponentChildren[],
+  };
+  const steps: (() => Promise<number>)[] = [];
+  let unanswered = whole.jobs;
+  for (const question of questions) {
+    const choice = answerTo(question, form);
+    if (!choice) continue;
+    const isOther = (row: BackfilledJob | UndoneTime) => jobId(row) !== jobId(question);
+    try {
+      if (choice.run_id) {
+        const retry = await planRetry(choice.run_id, withAnswer({ update: true }, choice), form);
+        plan.questions.push(...retry.questions);
+        plan.times = plan.times.filter((time) => time.run_id !== choice.run_id);
+        plan.others.push(
+          <p>
+            {t("This run is retried:")} <RunLink id={choice.run_id} />
+          </p>,
+          retry.effect,
+        );
+        steps.push(() => retry.start().then(() => 1));
+        continue;
+      }
+      const { latest: again, ...answer } = withAnswer({}, choice);
+      const answered = (dry_run: boolean) =>
+        request({ ...question.range, again, dry_run }, answer, { namespace: question.namespace, job: question.name });
+      const { jobs, times = [] } = await answered(true);
+      plan.jobs = [...jobs, ...plan.jobs.filter(isOther)];
+      plan.times = [...times, ...plan.times.filter(isOther)];
+      unanswered = unanswered.filter(isOther);
+      steps.push(async () => (await answered(false)).queued);
+    } catch (error) {
+      plan.others.push(refusalOf(error));
+      steps.unshift(() => Promise.reject(asApiError(error)));
+    }
+  }
+  if (unanswered.some(({ queued }) => queued > 0)) steps.push(async () => (await request({})).queued);
+  const start = async () => {
+    let queued = 0;
+    for (const step of steps) queued += await step();
+    if (queued > 0) return queued;
+    if (plan.questions.length > 0) throw new Unanswered();
+    throw new ApiError(plan.jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
+  };
+  return { ...plan, start };
+}
+
+export function MakeUpPreview({ of: plans }: { of: MakeUp[] }) {
+  const jobs = plans.flatMap((plan) => plan.jobs);
+  const times = plans.flatMap((plan) => plan.times).sort((a, b) => Number(!a.left_out) - Number(!b.left_out));
+  const sum = (key: "queued" | "left_out" | "covered") => jobs.reduce((all, job) => all + (job[key] ?? 0), 0);
   return (
     <>
+      <Questions of={plans.flatMap((plan) => plan.questions)} />
       <p>
         <strong>{t("{n} run will be queued.|{n} runs will be queued.", { n: sum("queued") })}</strong>{" "}
-        {done > 0 && t("Times left out because they may have run already: {n}.", { n: done })}{" "}
-        {undecided > 0 && t("Times that need your decision: {n}.", { n: undecided })}
+        {sum("left_out") > 0 && t("Times that are left out: {n}.", { n: sum("left_out") })}{" "}
+        {sum("covered") > 0 && t("Times whose work a later run has done: {n}.", { n: sum("covered") })}
       </p>
+      {plans.flatMap((plan) => plan.others)}
       {jobs.slice(0, maxListed).map((job, i) => (
         <JobTimes key={i} job={job} />
       ))}
       {jobs.length > maxListed && t("and {n} more", { n: jobs.length - maxListed })}
+      {jobs[0]?.part && <Plan plan={jobs[0].part} />}
       {times.slice(0, maxListed).map((time, i) => (
         <TimePlan key={i} time={time} />
       ))}
       {times.length > maxListed && t("Only the first {n} times are listed.", { n: maxListed })}
-      {(undecided > 0 || again) && (
-        <Check
-          key="again"
-          name="again"
-          defaultChecked={again}
-          label={t("Start new runs instead, which also repeat the tasks that have succeeded")}
-        />
-      )}
     </>
   );
 }
 
-/** The server translates the notes of a heal or a backfill. */
-const inChosenLanguage = () => ({ "Accept-Language": language.value });
+const planHeal = (query: Params, form: FormData) =>
+  planMakeUp((more, answer, job) => send("POST", url("/v1/heal", { ...query, ...more, ...job }), answer), form);
 
-const sendHeal = (query: Params) => send<Backfilled>("POST", url("/v1/heal", query), undefined, inChosenLanguage());
-
-const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
-
-function requireQueued({ queued, jobs, times }: Backfilled): number {
-  if (queued === 0)
-    throw new ApiError(times?.[0]?.left_out ?? jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
-  return queued;
+/** Plans a backfill of the period in the form's RangeFields. */
+export function planBackfill(id: JobId, form: FormData, times: Params, body: BackfillParams): Promise<MakeUp> {
+  const query = { ...rangeOf(form, zoneFor(id)), ...times };
+  return planMakeUp((more, answer) => send("POST", jobApi(id, "/backfill", { ...query, ...more }), { ...body, ...answer }), form);
 }
+
+export const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
 
 const HealEffect = () => (
   <p>{t("Makes up each time with the current version, oldest first. A run that has partly succeeded is resumed.")}</p>
@@ -113,7 +165,7 @@ interface Period {
   to: number;
 }
 
-const RangeFields = ({ zone, period }: { zone: string; period?: Period }) => (
+export const RangeFields = ({ zone, period }: { zone: string; period?: Period }) => (
   <>
     <div class="columns">
       <TimeField name="from" label={t("From")} zone={zone} initial={period?.from} required />
@@ -140,13 +192,11 @@ export function backfill(job: Job): Action {
   const id = jobId(job);
   const zone = zoneFor(id);
   const params = job.spec?.params ?? [];
-  const anew = (form: FormData) => field(form, "times") === "failed" && form.has("again");
-  const request = (form: FormData, dryRun: boolean) => {
+  const planOf = (form: FormData) => {
     const times = field(form, "times");
-    const query = { ...rangeOf(form, zone), again: times === "again" || anew(form), failed: times === "failed", dry_run: dryRun };
-    return send<Backfilled>("POST", jobApi(id, "/backfill", query), { params: givenParams(form) }, inChosenLanguage());
+    return planBackfill(id, form, { again: times === "again", failed: times === "failed" }, { params: givenParams(form) });
   };
-  const perform = (form: FormData) => request(form, false).then(requireQueued);
+  const perform = async (form: FormData) => (await planOf(form)).start();
   return {
     verb: t("Backfill"),
     effect: queuedText,
@@ -165,7 +215,7 @@ export function backfill(job: Job): Action {
           ]}
         />
         <ParamFields params={params} />
-        <Preview dryRun={async (form) => summaryOf([await request(form, true)], anew(form))} />
+        <Preview dryRun={async (form) => <MakeUpPreview of={[await planOf(form)]} />} />
       </>
     ),
     targets: hasTimes(job) ? [{ name: jobLabel(id), requires: inNamespaceOf(id), perform }] : [],
@@ -198,12 +248,11 @@ export function healPeriod(
   initial?: Period & { times: string },
 ): Action {
   const all = filter.namespace === "*";
-  const request = (form: FormData, dryRun: boolean) => {
+  const planOf = (form: FormData) => {
     const namespace = optionalField(form, "namespace") ?? filter.namespace;
     const reason = field(form, "reason");
     const times = reason === "undone" ? { undone: true } : { reason };
-    const query = { ...filter, ...rangeOf(form, zone), ...times, namespace, again: form.has("again"), dry_run: dryRun };
-    return sendHeal(query);
+    return planHeal({ ...filter, ...rangeOf(form, zone), ...times, namespace }, form);
   };
   return {
     verb: t("Make up times"),
@@ -226,14 +275,14 @@ export function healPeriod(
             ...skipReasons.map((reason) => [reason, `${word("skipped")}: ${reasonText(reason)}`] as const),
           ]}
         />
-        <Preview dryRun={async (form) => summaryOf([await request(form, true)], form.has("again"))} />
+        <Preview dryRun={async (form) => <MakeUpPreview of={[await planOf(form)]} />} />
       </>
     ),
     targets: [
       {
         name,
         requires: { to: "operate", namespace: all ? undefined : filter.namespace },
-        perform: (form) => request(form, false).then(requireQueued),
+        perform: async (form) => (await planOf(form)).start(),
       },
     ],
   };
@@ -241,26 +290,21 @@ export function healPeriod(
 
 const hasFailed = ({ undone }: Fire) => undone === "failed" || undone === "cancelled";
 
-/** With `again`, a row gets new runs only if it would otherwise have a time that is left out. */
-async function healRow(fire: Fire, form: FormData, dryRun: boolean) {
+function planRow(fire: Fire, form: FormData) {
   const { namespace, job, reason, scheduled_at: from, until } = fire;
-  const query = {
-    namespace,
-    job,
-    from,
-    to: utcText(millis(until ?? from) + 1),
-    ...(hasFailed(fire) ? { undone: true } : { reason }),
-  };
-  const request = (more: Params) => sendHeal({ ...query, ...more });
-  const again = form.has("again") && !!(await request({ dry_run: true })).undecided;
-  return request({ again, dry_run: dryRun });
+  const to = utcText(millis(until ?? from) + 1);
+  return planHeal({ namespace, job, from, to, ...(hasFailed(fire) ? { undone: true } : { reason }) }, form);
 }
 
 /** Heals rows of the ledger. */
-function heal(fires: Fire[]): Action {
+export function healRows(fires: Fire[]): Action {
   const timesLeft = (fire: Fire) => (fire.count ?? 1) - (fire.healed ?? 0);
   const open = fires.filter(
     (fire) => hasFailed(fire) || (fire.outcome === "skipped" && fire.undone !== "queued" && timesLeft(fire) > 0),
+  );
+  const remaining = new Remaining(open);
+  const dryRun = async (form: FormData) => (
+    <MakeUpPreview of={await Promise.all(remaining.first().map((fire) => planRow(fire, form)))} />
   );
   return {
     verb: t("Make up times"),
@@ -269,38 +313,21 @@ function heal(fires: Fire[]): Action {
     body: (
       <>
         <HealEffect />
-        {open.some((fire) => fire.reason === "restored") && (
-          <p>
-            <strong>{t("Times that a restore skipped may have run. Check that before you run them.")}</strong>
-          </p>
-        )}
-        {open.length > maxListed ? (
+        {open.length > maxListed && (
           <p>{t("Up to {n} runs will be queued.", { n: open.reduce((sum, fire) => sum + Math.max(timesLeft(fire), 1), 0) })}</p>
-        ) : (
-          <Preview
-            dryRun={async (form) =>
-              summaryOf(await Promise.all(open.map((fire) => healRow(fire, form, true))), form.has("again"))
-            }
-          />
         )}
+        <Preview dryRun={dryRun} />
+        <PreviewLimit rows={open.length} />
       </>
     ),
     targets: open.map((fire) => ({
       name: `${jobLabel(jobId(fire))} ${timeText(millis(fire.scheduled_at), zoneFor(jobId(fire)))}`,
       requires: inNamespaceOf(jobId(fire)),
-      perform: (form) => healRow(fire, form, false).then(requireQueued),
+      perform: (form) =>
+        remaining.settle(
+          fire,
+          planRow(fire, form).then(({ start }) => start()),
+        ),
     })),
   };
 }
-
-/** The actions that make up rows of the ledger. Only a retry keeps the parameters that an upstream run has given. */
-export const makeUpActions = (fires: Fire[]): Action[] => [
-  heal(fires.filter((fire) => !fire.upstream?.had_params)),
-  retry(
-    fires.flatMap((fire) =>
-      fire.upstream?.had_params && hasFailed(fire) && fire.run_id && fire.result
-        ? { ...fire, id: fire.run_id, state: fire.result }
-        : [],
-    ),
-  ),
-];

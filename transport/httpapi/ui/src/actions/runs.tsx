@@ -9,6 +9,8 @@ import { t } from "../i18n/i18n";
 import { jobId, jobLabel, runApi, url } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
 import { Check } from "./fields";
+import { Preview } from "./Preview";
+import type { BulkRetry } from "./retryPlan";
 
 /** What the actions need to know about a run. */
 export type RunRef = Pick<
@@ -92,13 +94,19 @@ export function retry(selected: RunRef[]): Action {
   const runs = selected.filter(canRetry);
   let found: Promise<Outdated> | undefined;
   const find = () => (found = findOutdated(runs));
+  const optionsOf = async (run: RunRef, form: FormData) => ({
+    update: run.id in (await (found ?? find())) && field(form, "version") !== "own",
+  });
+  // The overview offers retries, but their previews do not fit into its first load.
+  let loaded: Promise<BulkRetry> | undefined;
+  const bulk = () => (loaded ??= import("../shell/later").then(({ bulkRetry }) => bulkRetry(runs, optionsOf)));
   const targetOf = (run: RunRef): Target => ({
     ...runTarget(run, ""),
     perform: async (form) => {
       const changed = run.id in (await (found ?? find()));
-      const choice = field(form, "version");
-      if (changed && !choice) throw new ApiError(t("The job has changed since this run. Choose a version, and try again."));
-      await send("POST", runApi(run.id, "/retry"), changed && choice === "current" ? { update: true } : undefined);
+      if (changed && !form.has("version"))
+        throw new ApiError(t("The job has changed since this run. Choose a version, and try again."));
+      await (await bulk()).perform(run, form);
     },
   });
   return {
@@ -108,6 +116,7 @@ export function retry(selected: RunRef[]): Action {
       <>
         <RetryEffect />
         <VersionChoice find={find} />
+        <Preview dryRun={async (form) => (await bulk()).preview(form)} />
       </>
     ),
     targets: runs.map(targetOf),

@@ -60,25 +60,33 @@ function JobParams({ job }: { job: Job }) {
 /** `crypto.randomUUID` is missing where the page is served without TLS. */
 const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-/** If `single` is true, the dialog has a choice of nodes, and the new run is opened. */
-function targetOf(id: JobId, zone: string, single: boolean): Target {
+/** Returns a function that starts one run of a job, however often it is called. */
+export function starterOf(id: JobId): (body: object) => Promise<Run> {
   let key = "";
-  const perform = async (form: FormData) => {
-    const body = {
-      params: givenParams(form),
-      nodes: single ? chosenNodes(form) : undefined,
-      time: optionalField(form, "time"),
-      at: timeField(form, "at", zone),
-    };
+  return async (body) => {
     key ||= randomKey();
     try {
-      const run = await send<Run>("POST", jobApi(id, "/run"), body, { "Idempotency-Key": key });
-      if (single) navigate(runPage(run.id));
+      return await send<Run>("POST", jobApi(id, "/run"), body, { "Idempotency-Key": key });
     } catch (error) {
       // A refusal is certain, and its key would be refused again.
       if (error instanceof ApiError && error.status >= 400 && error.status < 500) key = "";
       throw error;
     }
+  };
+}
+
+/** If `single` is true, the dialog has a choice of nodes, and the new run is opened. */
+function targetOf(id: JobId, zone: string, single: boolean): Target {
+  const startRun = starterOf(id);
+  const perform = async (form: FormData) => {
+    const run = await startRun({
+      params: givenParams(form),
+      nodes: single ? chosenNodes(form) : undefined,
+      time: optionalField(form, "time"),
+      at: timeField(form, "at", zone),
+      again: form.has("anyway"),
+    });
+    if (single) navigate(runPage(run.id));
   };
   return { name: jobLabel(id), requires: { ...inNamespaceOf(id), granted: isOwnJob(id) }, perform };
 }
@@ -107,6 +115,7 @@ export function start(jobs: Job[]): Action {
   return {
     verb: t("Run now"),
     icon: "play",
+    override: { reason: "needs_again", label: t("Run every task anyway, even if that repeats work") },
     body: (
       <>
         {single && jobs[0] && <JobParams job={jobs[0]} />}

@@ -10,6 +10,7 @@ export class ApiError extends Error {
     message: string,
     readonly status = 0,
     readonly diagnostics: Diagnostic[] = [],
+    readonly reason = "",
   ) {
     super(message);
   }
@@ -40,7 +41,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   const signal = init.signal ? AbortSignal.any([init.signal, limit]) : limit;
   const answer = await fetch(absolute(path), { cache: "no-store", ...init, signal }).catch(() => {
     throw new ApiError(
-      init.method && !/^\/v1\/(plan|import)|\/retry\/plan$|[?&]dry_run=/.test(path)
+      init.method && !/^\/v1\/(plan|import)|\/(retry|run)\/plan$|[?&]dry_run=/.test(path)
         ? t("The node did not respond. The change may have been made, so check before you try again.")
         : t("The node is not responding."),
     );
@@ -50,7 +51,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   if (answer.headers.get("WWW-Authenticate")?.startsWith("Bearer") && !session.leaving) showLogin("ended", address.value);
   const body = (await answer.json().catch(() => null)) as { error?: ErrorBody } | null;
   if (!body?.error?.message) throw new ApiError(`HTTP ${answer.status}`, answer.status);
-  throw new ApiError(await messageOf(body.error), answer.status, body.error.diagnostics);
+  throw new ApiError(await messageOf(body.error), answer.status, body.error.diagnostics, body.error.reason);
 }
 
 export async function get<T>(path: string, signal?: AbortSignal): Promise<T> {
@@ -64,9 +65,13 @@ function exactly(_: string, value: unknown, context?: { source: string }): unkno
   return (JSON as unknown as { rawJSON: (text: string) => unknown }).rawJSON(context.source);
 }
 
-/** Makes a change. A body is sent as JSON. */
+/** Makes a change. A body is sent as JSON. The server writes its questions and notes in the chosen language. */
 export async function send<T>(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<T> {
-  const init = { method, body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } };
+  const init = {
+    method,
+    body: JSON.stringify(body),
+    headers: { "Content-Type": "application/json", "Accept-Language": language.value, ...headers },
+  };
   const answer = await request(path, init);
   return JSON.parse((await answer.text()) || "null", exactly) as T;
 }

@@ -6,8 +6,8 @@ import { causeSentence, localised, runIds } from "./Words";
 
 const withRunLinks = (text: string) => text.split(runIds).map((part, i) => (i % 2 ? <RunLink key={i} id={part} /> : part));
 
-/** A command that a sentence proposes, up to the next sentence. */
-const commands = /(?<=: |：)(rota .*?)(?=\. [A-Z]|。|\.?$)/s;
+/** A command that a sentence or an indented line proposes, up to the next sentence. */
+const commands = /(?<=: |：|^ +)(rota .*?)(?=\. [A-Z]|。|\.?$)/s;
 
 function Line({ text, job }: { text: string; job: JobId }) {
   return <>{text.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : withRunLinks(localised(part, job))))}</>;

@@ -5,7 +5,7 @@ import type { IconName } from "./Icon";
 export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 
 const looks: [Tone, IconName, string][] = [
-  ["good", "check", "succeeded ok ready done delivered healed create valid node_joined node_back problem_ended"],
+  ["good", "check", "succeeded ok ready done delivered healed covered create valid node_joined node_back problem_ended"],
   ["good", "play", "active"],
   [
     "bad",
@@ -27,7 +27,7 @@ const looks: [Tone, IconName, string][] = [
   ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed queued"],
-  ["idle", "dash", "cancelled not_started left standby none deleted silenced revoked expired node_stopped node_left"],
+  ["idle", "dash", "omitted cancelled not_started left standby none deleted silenced revoked expired node_stopped node_left"],
 ];
 
 const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));

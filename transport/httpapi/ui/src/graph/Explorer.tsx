@@ -12,10 +12,12 @@ const zoomStep = 1.4;
 /** The states on which a graph opens. Only an active run has the first three. */
 const openingStates = ["running", "pending", "waiting", "failed"];
 
-/** The leftmost vertex in the first of openingStates that occurs. */
+/** The leftmost vertex in the first of openingStates that occurs, or else the first task that is part of the run. */
 function openingPlace(boxes: readonly Box[], { places }: Layout): Place | undefined {
   const state = openingStates.find((candidate) => boxes.some((box) => box.state === candidate));
-  return state ? places.filter((_, i) => boxes[i]?.state === state).sort((a, b) => a.x - b.x)[0] : places[0];
+  return state
+    ? places.filter((_, i) => boxes[i]?.state === state).sort((a, b) => a.x - b.x)[0]
+    : places[boxes.findIndex((box) => box.state !== "omitted")];
 }
 
 /** Keeps a vertex in the center until the user turns to the graph. Choosing another run starts that again. */

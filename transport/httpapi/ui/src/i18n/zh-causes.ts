@@ -49,6 +49,8 @@ const sentences: Record<string, (c: Cause) => string> = {
   no_app: (c) => `${app(c)}未声明；请管理员用 executor_app 块声明`,
   no_executor: (c) => `${app(c)}没有已注册的执行器；请检查应用是否在运行`,
   result_lost: (c) => `${task(c)}的结果丢失${detail(c)}`,
+  skipped: (c) => `任务${opt` ${c.task} `}曾经失败，本应补跑，却被跳过`,
+  unfollowed: (c) => `上游作业成功时${period(c)}，此作业已被删除，或上游作业未共享给此命名空间`,
   delayed: (c) => "运行已推迟" + opt`到 ${c.until}`,
   exit: (c) => `${task(c)}失败${!c.app && c.exit_code && c.exit_code > 0 ? `，退出码 ${c.exit_code}` : detail(c)}`,
   memory: (c) => task(c) + "因内存不足被终止",

@@ -29,6 +29,13 @@ export function RunState({ run }: { run: RunRecord }) {
 function RunCause({ run }: { run: RunRecord }) {
   return (
     <>
+      {run.part && (
+        <>
+          <span class="tag" title={run.part.tasks.join(", ")}>
+            {t("partial run")}
+          </span>{" "}
+        </>
+      )}
       {run.side && (
         <>
           <span class="tag" title={sideRunText()}>
@@ -38,14 +45,14 @@ function RunCause({ run }: { run: RunRecord }) {
       )}
       {run.idle
         ? word("no_work")
-        : (!run.side || (run.failure ?? run.cause ?? run.reason)) && <OutcomeCause of={run} job={jobId(run)} />}
+        : (!(run.side ?? run.part) || (run.failure ?? run.cause ?? run.reason)) && <OutcomeCause of={run} job={jobId(run)} />}
     </>
   );
 }
 
 export const sideRunText = () =>
   t(
-    "This is a side run, because it was given other parameters or nodes. Its success starts no follower, satisfies no wait, and ends no other failure.",
+    "This is a side run, because it was given other parameters or nodes, or only some tasks. Its success starts no follower, satisfies no wait, and ends no other failure.",
   );
 
 export const runColumns = (): Column<RunRecord>[] => [

@@ -1,5 +1,6 @@
-// Pages that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
+// Pages and dialogs that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
 
+export { bulkRetry } from "../actions/retryPlan";
 export { Edit } from "../edit/Edit";
 export { Secrets } from "../pages/access/Secrets";
 export { Tokens } from "../pages/access/Tokens";

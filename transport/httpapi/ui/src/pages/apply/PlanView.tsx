@@ -85,6 +85,11 @@ function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
         {job.shadow && <Badge state="shadow" />}
       </h3>
       {!!job.changes?.length && <Changes changes={job.changes} />}
+      {job.waiting_runs && (
+        <p>
+          {t("The change also applies to {n} waiting run.|The change also applies to {n} waiting runs.", { n: job.waiting_runs })}
+        </p>
+      )}
       {job.time_change && <Times change={job.time_change} />}
       {!!job.next?.length && <small>{t("Due next")}</small>}
       {!!job.next?.length && (

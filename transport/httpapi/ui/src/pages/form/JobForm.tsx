@@ -4,6 +4,7 @@ import { Duration, Input, Item, ListInput, NameFields, Select } from "../../edit
 import type { Kind } from "../../edit/kind";
 import { t } from "../../i18n/i18n";
 import { jobId, jobPage } from "../../urls";
+import { makeUpTexts } from "../job/makeUp";
 import { Alerts } from "./Alerts";
 import { mergeJobs } from "./mergeJobs";
 import { Params } from "./Params";
@@ -47,6 +48,13 @@ function General(props: SectionProps) {
           value={spec.overlap ?? ""}
           options={overlaps}
           onChange={(overlap) => change({ overlap: overlap || undefined })}
+        />
+        <Select
+          label={t("Making up a failure (make_up)")}
+          name="make_up"
+          value={spec.make_up ?? ""}
+          options={{ "": t("Default: ask if in doubt"), ...makeUpTexts() }}
+          onChange={(value) => change({ make_up: value || undefined })}
         />
         <Duration
           label={t("Timeout of a whole run")}

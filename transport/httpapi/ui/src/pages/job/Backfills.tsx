@@ -34,10 +34,19 @@ export function Backfills({ id, job }: TabProps) {
         list={list}
         columns={[
           { title: t("Due"), width: timeWidth, cell: (row) => <Time at={row.time} job={id} /> },
-          { title: t("State"), width: 124, cell: (row) => <Badge state={row.queued ? "queued" : (row.result ?? "started")} /> },
+          {
+            title: t("State"),
+            width: 124,
+            cell: (row) => <Badge state={row.queued ? "queued" : row.covered ? "covered" : (row.result ?? "started")} />,
+          },
           { title: t("Run"), width: 134, cell: (row) => <RunLink id={row.run_id} /> },
           { title: t("Trigger"), width: 100, show: "minor", cell: (row) => word(row.trigger) },
-          { title: t("Details"), cell: (row) => <Words text={row.blocked ?? actorText(row.by)} job={id} /> },
+          {
+            title: t("Details"),
+            cell: (row) => (
+              <Words text={row.covered ? t("A later run has done its work.") : (row.blocked ?? actorText(row.by))} job={id} />
+            ),
+          },
         ]}
         keyOf={(row) => row.time ?? ""}
         empty={t("No runs have been requested for past times.")}

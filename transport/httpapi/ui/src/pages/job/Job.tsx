@@ -24,6 +24,7 @@ import { Backfills } from "./Backfills";
 import { Handlers } from "./Handlers";
 import { History } from "./History";
 import { JobGraph } from "./JobGraph";
+import { makeUpTexts } from "./makeUp";
 import { Schedule } from "./Schedule";
 import { Source } from "./Source";
 import { Trends } from "./Trends";
@@ -85,6 +86,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         ],
         [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
         [t("Overlap applies per"), job.spec?.overlap_by?.join(", ")],
+        [t("Making up a failure (make_up)"), job.spec?.make_up && makeUpTexts()[job.spec.make_up]],
         [t("Limit of failed shards"), failureLimits?.slice(0, 10).join(", ")],
         [t("Next"), next],
         [

@@ -1,3 +1,5 @@
+import { ActionButton } from "../../actions/ActionDialog";
+import { rerun } from "../../actions/rerun";
 import { useQuery } from "../../api/query";
 import type { Run, RunRecordList, Task } from "../../api/schema";
 import { RunLink } from "../../components/Links";
@@ -27,13 +29,14 @@ export function graphTaskOf(task: Task): GraphTask {
   const wait = waitOf(task);
   const cause = task.items?.find((shard) => shard.wait)?.waiting_cause;
   if (wait) return { name, depends_on, state: "waiting", detail: word(wait), note: cause && causeSentence(cause) };
+  if (task.omitted_as) return { name, depends_on, state: "omitted" };
   if (state === "skipped") return { name, depends_on, state, detail: reason, note: reason };
   if (task.marked_done) return { name, depends_on, state, detail: t("Marked as done") };
   const took = duration && durationText(parseDuration(duration));
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
 }
 
-/** The tasks of a job with their states in a run: the run in the address, or else the latest run that has started. */
+/** The tasks of a job with their states in a run: the run in the address, or else the latest run that has started. `task` selects one. */
 export function JobGraph({ id, job }: TabProps) {
   const { namespace, name } = splitJob(id);
   const started = url("/v1/runs", { namespace, job: name, state: "running,succeeded,failed,cancelled", per_page: 20 });
@@ -57,7 +60,18 @@ export function JobGraph({ id, job }: TabProps) {
           depends_on,
         }));
   if (!tasks) return <Empty>{t("The job was deleted. Roll back to a version to restore it.")}</Empty>;
-  const actions = runs.length > 0 && (
+  const selected = tasks.find((task) => task.name === param("task"))?.name;
+  const ofTask = (
+    <>
+      {selected && (
+        <a class="button" href={run && byName.has(selected) ? runPage(run.id, { task: selected }) : jobPage(id, "source")}>
+          {t("Open task {task}", { task: selected })}
+        </a>
+      )}
+      {job && <ActionButton action={rerun(job, selected, run)} />}
+    </>
+  );
+  const runChoice = runs.length > 0 && (
     <>
       {run && run.version !== job?.version && (
         <span class="muted">{t("States are from a run of version {version}", { version: String(run.version) })}</span>
@@ -78,12 +92,21 @@ export function JobGraph({ id, job }: TabProps) {
     </>
   );
   return (
-    <Card title={t("Tasks")} actions={actions}>
+    <Card
+      title={t("Tasks")}
+      actions={
+        <>
+          {ofTask}
+          {runChoice}
+        </>
+      }
+    >
       <Failure of={answer} />
       <Graph
         tasks={tasks}
         shape={`${version ?? 0} ${tasks.length}`}
-        linkOf={(task) => (run && byName.has(task.name) ? runPage(run.id, { task: task.name }) : jobPage(id, "source"))}
+        linkOf={(task) => withParams({ task: task.name })}
+        current={selected}
       />
     </Card>
   );

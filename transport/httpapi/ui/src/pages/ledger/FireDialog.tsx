@@ -1,5 +1,5 @@
 import { ActionButton } from "../../actions/ActionDialog";
-import { makeUpActions } from "../../actions/backfills";
+import { healRows } from "../../actions/backfills";
 import { useQuery } from "../../api/query";
 import type { DueTimes, Fire, FireList, Why } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -85,9 +85,7 @@ function Details({ job, at }: { job: JobId; at: string }) {
       />
       <Await of={why}>{(answer) => <Explanation why={answer} job={job} />}</Await>
       {fire?.until && <Times fire={fire} />}
-      <div class="actions">
-        {fire && makeUpActions([fire]).map((action) => <ActionButton key={action.verb} primary action={action} />)}
-      </div>
+      <div class="actions">{fire && <ActionButton primary action={healRows([fire])} />}</div>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { ActionButton, BulkActions } from "../../actions/ActionDialog";
-import { healPeriod, makeUpActions, skipReasons } from "../../actions/backfills";
+import { healPeriod, healRows, skipReasons } from "../../actions/backfills";
 import type { Fire } from "../../api/schema";
 import { Outcome } from "../../components/Badge";
 import { Export, type CsvFormat } from "../../components/Export";
@@ -112,7 +112,7 @@ function MakeUpButton({ selection, rows }: { selection: Selection<Fire>; rows: F
     const [from, to] = [parseTime(param("from"), clusterTime()), parseTime(param("to"), clusterTime())];
     return <ActionButton action={healPeriod(jobFilter(), filterText(), zoneFor(), { from, to, times })} />;
   }
-  if (!selection.offered || !makeUpActions(rows).some(({ targets }) => targets.length > 0)) return null;
+  if (!selection.offered || healRows(rows).targets.length === 0) return null;
   return <button onClick={selection.selectAll}>{t("Select all to make up")}</button>;
 }
 
@@ -126,7 +126,7 @@ export function Ledger() {
   const selection = useSelection(fires, fires.address, keyOf);
   const actions = (
     <>
-      <BulkActions selection={selection} actions={makeUpActions(selection.rows)} />
+      <BulkActions selection={selection} actions={[healRows(selection.rows)]} />
       {selection.rows.length === 0 && <MakeUpButton selection={selection} rows={fires.rows ?? []} />}
       <Export address={fires.address} format={csv} />
     </>

@@ -1,9 +1,10 @@
 import { useMemo } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
+import { rerun } from "../../actions/rerun";
 import { cancel, isActive } from "../../actions/runs";
 import { isRunner } from "../../api/identity";
 import { useQuery } from "../../api/query";
-import type { Run as ApiRun, Why } from "../../api/schema";
+import type { Run as ApiRun, Job, RunPart, Why } from "../../api/schema";
 import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
 import { PastJobLink, NodeLinks, RunLink } from "../../components/Links";
@@ -16,7 +17,7 @@ import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
-import { jobId, jobLabel, jobPage, runApi } from "../../urls";
+import { jobApi, jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
 import { RunState, sideRunText } from "../Runs";
 import { triesOf } from "./attempts";
@@ -123,6 +124,28 @@ function Marks({ run }: { run: ApiRun }) {
   );
 }
 
+function PartNotice({ part: { tasks, only, source_run_id: source } }: { part: RunPart }) {
+  const values = { tasks: tasks.join(", ") };
+  return (
+    <Notice tone="info">
+      {only
+        ? t("This is a partial run of only {tasks}.", values)
+        : t("This is a partial run of {tasks} and the tasks that follow.", values)}{" "}
+      {source && (
+        <>
+          {t("The results of omitted tasks come from this run:")} <RunLink id={source} />
+        </>
+      )}
+    </Notice>
+  );
+}
+
+/** Repeats a part of a run that has succeeded. */
+function RerunButton({ run, task }: { run: ApiRun; task?: string }) {
+  const job = useQuery<Job>(jobApi(jobId(run))).data;
+  return job ? <ActionButton action={rerun(job, task, run)} /> : null;
+}
+
 function Details({ run }: { run: ApiRun }) {
   const tries = useMemo(() => triesOf(run), [run]);
   const { shown, newer } = useShown(run, tries);
@@ -132,7 +155,10 @@ function Details({ run }: { run: ApiRun }) {
     ["graph", t("Graph")],
   ] as const;
   const choice = run.tasks_total > 1 && (
-    <Choice label={t("Tasks")} value={view} options={views} onChange={(chosen) => navigate(withParams({ view: chosen }))} />
+    <>
+      {run.state === "succeeded" && hasJobPage(run) && <RerunButton run={run} task={shown[0]?.task.name} />}
+      <Choice label={t("Tasks")} value={view} options={views} onChange={(chosen) => navigate(withParams({ view: chosen }))} />
+    </>
   );
   return (
     <>
@@ -142,6 +168,7 @@ function Details({ run }: { run: ApiRun }) {
           {t("Late result: {text}", { text: run.late_result.text })}
         </Notice>
       )}
+      {run.part && <PartNotice part={run.part} />}
       {run.side && <Notice tone="info">{sideRunText()}</Notice>}
       <Marks run={run} />
       <Trouble run={run} />

@@ -91,8 +91,9 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         why: t("no shard: the node was unreachable, faulty or outdated when the task started"),
       };
     });
-    const why = task.marked_done ? t("Marked as done") : (task.reason ?? "");
-    const whole: Try = { key: task.name, name: task.name, task, state: task.state, result: task.state, counts: true, why };
+    const why = task.marked_done ? t("Marked as done") : task.omitted_as ? t("It is not part of this run.") : (task.reason ?? "");
+    const state = task.omitted_as ? "omitted" : task.state;
+    const whole: Try = { key: task.name, name: task.name, task, state, result: state, counts: true, why };
     if (!task.items?.length) return [whole];
     // The shards of a task that was skipped as a whole are from before a retry.
     const skippedSince = task.state === "skipped" && !task.skipped;

@@ -3,58 +3,28 @@
 import { field, type Action, type Target } from "../../actions/ActionDialog";
 import { Check, Field, listField, Select } from "../../actions/fields";
 import { Preview } from "../../actions/Preview";
+import { maxNamed, planRetry, retryPlanOf, RetryPreview, unstartedSteps } from "../../actions/retryPlan";
 import { canRetry, ChangedJobs, isActive, RetryEffect, runTarget } from "../../actions/runs";
 import { ApiError, asApiError, send } from "../../api/client";
-import type { RetryPlan, RetryRun, Run, UnstartedStep } from "../../api/schema";
-import { Facts, Notice } from "../../components/Page";
+import type { RetryRun, Run } from "../../api/schema";
+import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
-import { runApi } from "../../urls";
+import { navigate } from "../../router";
+import { runApi, runPage } from "../../urls";
 
-/** The dialog names this many tasks of each kind. */
-const maxNamed = 20;
-
-const few = (names: string[]) => names.slice(0, maxNamed).join(", ") + (names.length > maxNamed ? ", …" : "");
-
-function stepText({ task, shards, run_id, for: caller }: UnstartedStep): string {
-  const steps = task && shards ? t("{n} shard of {task}|{n} shards of {task}", { n: shards, task }) : task;
-  return `${steps ?? t("steps that could not be checked")} (${caller ?? run_id})`;
-}
-
-const unstartedSteps = (plan: RetryPlan) =>
-  few(
-    Object.values(plan.unstarted ?? {})
-      .flat()
-      .map(stepText),
-  );
-
-function Plan({ plan }: { plan: RetryPlan }) {
-  const named = (...actions: string[]) =>
-    few(plan.tasks.filter(({ action }) => actions.includes(action)).map(({ name }) => name));
-  return (
-    <Facts
-      rows={[
-        [t("Kept"), named("keep")],
-        [t("Marked as done"), named("mark_done")],
-        [t("Passed without running"), unstartedSteps(plan)],
-        [t("Will run"), named("continue", "repeat", "add")],
-        [t("Skipped or removed"), named("skip", "remove")],
-        [t("New workspace"), plan.new_workspace],
-      ]}
-    />
-  );
-}
+/** Opens the run that a retry has returned, if it is a new one. */
+const follow = (run: Run) => (next: Run) => next.id !== run.id && navigate(runPage(next.id));
 
 /**
  * Previews a retry. If it is refused only because of steps that never ran, the preview lists them and refers to the
  * checkbox, because the server's error refers to commands and flags.
  */
-async function preview(run: Run, options: RetryRun) {
-  const planOf = (body: RetryRun) => send<RetryPlan>("POST", runApi(run.id, "/retry/plan"), body);
+async function preview(run: Run, options: RetryRun, form: FormData) {
   try {
-    return <Plan plan={await planOf(options)} />;
+    return <RetryPreview {...await planRetry(run.id, options, form)} />;
   } catch (refusal) {
     if (asApiError(refusal).status !== 409 || !options.mark_done || options.mark_unstarted) throw refusal;
-    const steps = await planOf({ ...options, mark_unstarted: true }).then(unstartedSteps, () => "");
+    const steps = await retryPlanOf(run.id, { ...options, mark_unstarted: true }).then(unstartedSteps, () => "");
     if (!steps) throw refusal;
     return (
       <Notice tone="warn">
@@ -67,10 +37,12 @@ async function preview(run: Run, options: RetryRun) {
   }
 }
 
-/** Offers the tasks that have not succeeded, beginning with those that failed. */
-function MarkDone({ run: { tasks = [], cancelling } }: { run: Run }) {
-  const offered = ["failed", "cancelled", "upstream_failed"].flatMap((state) =>
-    tasks.filter((task) => task.state === state && task.wait_driver !== "approval"),
+/** Offers the tasks that have not succeeded, beginning with those that failed. Of skipped tasks it offers those that the run owed. */
+function MarkDone({ run: { tasks = [], cancelling, owed = [] } }: { run: Run }) {
+  const offered = ["failed", "cancelled", "upstream_failed", "skipped"].flatMap((state) =>
+    tasks.filter(
+      (task) => task.state === state && (state === "skipped" ? owed.includes(task.name) : task.wait_driver !== "approval"),
+    ),
   );
   if (offered.length === 0) return null;
   const label = t("Mark as done, if you have done the work by hand");
@@ -129,8 +101,8 @@ export function retryRun(run: Run, update: boolean): Action {
     mark_done: form.has("done") ? (form.getAll("done") as string[]) : undefined,
     mark_unstarted: (form.has("done") && form.has("unstarted")) || undefined,
   });
-  const dryRun = (form: FormData) => preview(run, optionsOf(form));
-  const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
+  const dryRun = (form: FormData) => preview(run, optionsOf(form), form);
+  const perform = async (form: FormData) => (await planRetry(run.id, optionsOf(form), form)).start().then(follow(run));
   return {
     verb: update ? t("Retry with the current version") : t("Retry"),
     icon: "retry",
@@ -164,7 +136,17 @@ export const updateRun = (run: Run): Action => ({
 /** Retries the failed shards of one task, also while the run is active. */
 export function retryTask(run: Run): Action {
   const failed = run.tasks?.filter((task) => task.failed > 0 && !task.marked_done) ?? [];
+  // An ended run has the question of a whole retry. Only the answer "keep" leaves that retry limited to the shards.
+  const planOf = (form: FormData) => (isActive(run) ? undefined : planRetry(run.id, {}, form).catch(() => undefined));
+  const keeps = (options?: RetryRun) => !!options?.keep && !options.mark_done;
+  const dryRun = async (form: FormData) => {
+    const { questions = [], options, effect } = (await planOf(form)) ?? {};
+    const ofShards = <p>{t("The failed shards of the task run again, followed by the tasks that depend on it.")}</p>;
+    return <RetryPreview questions={questions} effect={questions.length === 0 || keeps(options) ? ofShards : effect} />;
+  };
   const perform: Target["perform"] = async (form) => {
+    const plan = await planOf(form);
+    if (plan?.questions.length && !keeps(plan.options)) return plan.start().then(follow(run));
     const task = field(form, "task");
     const items = failed.find(({ name }) => name === task)?.items;
     const shards = listField(form, "shards").map((given) => {
@@ -172,15 +154,16 @@ export function retryTask(run: Run): Action {
       if (shard === undefined) throw new ApiError(t("Task {task} has no shard named {shard}.", { task, shard: given }));
       return shard;
     });
-    await send("POST", runApi(run.id, `/tasks/${encodeURIComponent(task)}/retry`), { shards });
+    const keep = keeps(plan?.options) || form.has("anyway");
+    return send("POST", runApi(run.id, `/tasks/${encodeURIComponent(task)}/retry`), { shards, keep });
   };
   const sharded = failed.some((task) => task.shards > 1);
   return {
     verb: t("Retry one task"),
     icon: "retry",
+    override: { reason: "needs_answer", label: t("Keep what has succeeded, and retry the shards anyway") },
     body: (
       <>
-        <p>{t("The failed shards of the task run again, followed by the tasks that depend on it.")}</p>
         <OldVersion run={run} />
         <Select name="task" label={t("Task")} options={failed.map(({ name }) => [name, name])} />
         {sharded && (
@@ -190,6 +173,7 @@ export function retryTask(run: Run): Action {
             hint={t("Numbers or names, separated by commas. Leave empty for all failed shards.")}
           />
         )}
+        <Preview dryRun={dryRun} />
       </>
     ),
     targets: failed.length > 0 && (run.tasks_total > 1 || sharded) ? [{ ...runTarget(run, ""), perform }] : [],
