@@ -158,6 +158,9 @@ func resumeChild(c *change, child *model.Run, job *model.Job, rt *model.RunTask,
 	if rt.UpdateChild {
 		cmd.Version = job.Version
 	}
+	if readsSuccesses(child) && c.supports(model.FeaturePlannedRedo) {
+		cmd.Loads = c.advancedLoads(child)
+	}
 	if err := retryRun(c, child, cmd); err != nil {
 		return errNotResumed(child, rt.Name, err)
 	}

@@ -194,6 +194,21 @@ func LastSuccessesFor(v *View, r *model.Run) model.LastSuccesses {
 	return model.LastSuccesses{Job: lastSuccessFor(reader, &past), Tasks: taskSuccessesFor(reader, &past, slices.Sorted(maps.Keys(r.TaskLastSuccess)))}
 }
 
+// advancedLoads returns the last successes of a called run, advanced by the earlier times that have been loaded since it started.
+func (v *View) advancedLoads(child *model.Run) *model.LastSuccesses {
+	past := *child
+	past.For = child.RunTime()
+	current, loads := LastSuccessesFor(v, &past), &model.LastSuccesses{Job: child.LastSuccess, Tasks: maps.Clone(child.TaskLastSuccess)}
+	if child.ReadsLastSuccess {
+		loads.Job = max(loads.Job, current.Job)
+	}
+	// order does not matter: each task has its own entry
+	for task, value := range loads.Tasks {
+		loads.Tasks[task] = max(value, current.Tasks[task])
+	}
+	return loads
+}
+
 // LoadedUntil returns the latest time up to which a task that reads a last success has loaded the data for a run's params.
 func LoadedUntil(v *View, r *model.Run, version *model.JobVersion, reader *model.Task) model.Time {
 	if slices.ContainsFunc(reader.References(), model.IsTaskLastSuccess) {

@@ -3,6 +3,7 @@ package redo
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -29,8 +30,12 @@ func (p *Planner) doubtLoads(plan *Plan, run *model.Run, version *model.JobVersi
 	}
 	steps := p.repeatedLoads(run, version)
 	for i := 0; version.Outline().UsesJobs && i < len(version.Spec().Tasks); i++ {
-		if t := &version.Spec().Tasks[i]; t.CallsJob() && p.callRepeatsLoad(run, t, plan.run) {
+		t := &version.Spec().Tasks[i]
+		if t.CallsJob() && p.callRepeatsLoad(run, t, plan.run) {
 			steps = append(steps, t.Name)
+		}
+		if t.CallsJob() && plan.run != nil && (runs == nil || runs(t.Name)) {
+			p.doubtFullLoadOfCall(plan, t)
 		}
 	}
 	steps = slices.DeleteFunc(steps, func(name string) bool { return runs != nil && !runs(name) })
@@ -42,6 +47,21 @@ func (p *Planner) doubtLoads(plan *Plan, run *model.Run, version *model.JobVersi
 		plan.doubt(model.DoubtLoaded, p.text("a later run has loaded its period, and task %s would load it again", steps[0]))
 	} else if isIncremental(version) {
 		plan.Basis = p.basisOf(run)
+	}
+}
+
+// doubtFullLoadOfCall adds a doubt if the run that a task has called had no last success, and a new one would have none either.
+func (p *Planner) doubtFullLoadOfCall(plan *Plan, t *model.Task) {
+	call := p.View.FirstOpenCall(plan.run.ID, t.Name)
+	if call == nil {
+		return
+	}
+	if child := p.View.Run(call.Child); child != nil && child.SuccessUnknown {
+		called := &Plan{Job: child.JobKey()}
+		p.doubtFullLoad(called, fsm.BackfillTime{Time: child.RunTime()}, child.Params)
+		for _, d := range called.Doubts {
+			plan.doubt(d.Kind, p.text("in the called job %s, %s", child.Job, d.Text))
+		}
 	}
 }
 
@@ -76,7 +96,16 @@ func (p *Planner) callRepeatsLoad(caller *model.Run, t *model.Task, earlier *mod
 	}
 	called := &model.Run{Namespace: key.Namespace, Job: key.Name, UpstreamAt: caller.RunTime(), Side: caller.Side}
 	called.Params, _ = version.Spec().ResolveLoggedParams(t.Other.Params)
-	return len(p.repeatedLoads(called, version)) > 0
+	if len(p.repeatedLoads(called, version)) > 0 {
+		return true
+	}
+	// Only a run evaluates expressions, so the params of the task's recent calls stand in for them.
+	hasExpression := slices.ContainsFunc(slices.Collect(maps.Values(t.Other.Params)), func(value string) bool { return strings.Contains(value, "${") })
+	recent := p.startedRuns(key)
+	return hasExpression && slices.ContainsFunc(recent[:min(len(recent), maxTried)], func(child *model.Run) bool {
+		called.Params = child.Params
+		return child.Caller != nil && child.Caller.Task == t.Name && child.Side == caller.Side && len(p.repeatedLoads(called, version)) > 0
+	})
 }
 
 // renewLoads gives the unfinished loads of a run the last successes of the times that have been made up since it started. With

@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// maxTried bounds the plans with which a question tries each of its answers.
+// maxTried bounds the plans with which a question tries each of its answers, and the called runs whose params a plan tries.
 const maxTried = 20
 
 // questioner writes the question for the plans of one job.

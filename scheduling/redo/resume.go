@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -133,6 +134,9 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 		if t.Sensitive {
 			s.plan.doubt(model.DoubtOutdated, p.text("task %s is sensitive, so its result may have expired", t.Name), t.Name)
 		}
+		if t.CallsJob() && rt.State == model.TaskSucceeded {
+			s.doubtKeptCall(t)
+		}
 	}
 	listed := model.Few(names, maxNamedTasks)
 	if text := s.otherRunSince(since, listed); text != "" {
@@ -145,6 +149,32 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 	}
 	if s.hasFailedAgain() {
 		s.plan.doubt(model.DoubtFailedAgain, p.text("run %s was resumed before and has failed in the same way, so the results of task %s may be at fault", s.run.ID, listed), nearest...)
+	}
+}
+
+// doubtKeptCall adds a doubt if a call has succeeded, and a task of the called job is sensitive or has changed since.
+func (s *resumption) doubtKeptCall(call *model.Task) {
+	p := s.p
+	current := p.View.LatestVersion(model.JobKey{Namespace: s.run.Namespace, Name: call.Other.Job})
+	if current == nil {
+		return
+	}
+	used := current
+	if child := p.View.Run(s.rows[call.Name].Child); child != nil {
+		used = cmp.Or(p.View.Version(child.JobKey(), child.Version), current)
+	}
+	for i := range used.Spec().Tasks {
+		var text string
+		switch t := &used.Spec().Tasks[i]; {
+		case t.Sensitive:
+			text = p.text("task %s is sensitive, so its result may have expired", t.Name)
+		case used != current && !bytes.Equal(model.Marshal(t), model.Marshal(current.Task(t.Name))):
+			text = p.text("task %s has changed since it succeeded", t.Name)
+		default:
+			continue
+		}
+		s.plan.doubt(model.DoubtOutdated, p.text("in the called job %s, %s", call.Other.Job, text), call.Name)
+		return
 	}
 }
 
