@@ -131,6 +131,9 @@ func (in *incident) suffer() {
 		for _, f := range in.flows {
 			in.disturb(f)
 		}
+		if chance(in.rng, 5) {
+			in.switchOff(1 + in.rng.IntN(5))
+		}
 	}
 }
 
@@ -259,6 +262,24 @@ func (in *incident) recover() int {
 
 // nextPeriod lets the next scheduled time pass, and judges the result.
 func (in *incident) nextPeriod() {
+	in.passDueTime()
+	in.settle()
+	in.judgeTimes()
+}
+
+// switchOff stops the cluster for some periods.
+func (in *incident) switchOff(periods int) {
+	in.notef(nil, "the cluster is off for %d periods", periods)
+	in.Nodes()[0].Kill()
+	for range periods {
+		in.passDueTime()
+	}
+	in.Nodes()[0].Start()
+	in.Run(jobPeriod / 2)
+	in.settle()
+}
+
+func (in *incident) passDueTime() {
 	due := time.Now().UTC().Truncate(jobPeriod).Add(jobPeriod)
 	for _, f := range in.flows {
 		if in.paused[f] && f.upstream == nil {
@@ -269,8 +290,6 @@ func (in *incident) nextPeriod() {
 		}
 	}
 	in.Run(time.Until(due.Add(actsAfter)))
-	in.settle()
-	in.judgeTimes()
 }
 
 // settle waits until no more processes start, and then records and judges the new ones.

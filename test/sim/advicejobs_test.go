@@ -224,13 +224,14 @@ func (f *flow) equip(rng *rand.Rand, s *step, media []medium, isLast bool) {
 	case s.effect == appends:
 		s.since = "run.task_last_success"
 	case s.effect == merges:
-		s.since = oneOf(rng, "run.task_last_success", "run.last_success")
+		s.since, s.result = oneOf(rng, "run.task_last_success", "run.last_success"), oneOf(rng, media...)
 	case chance(rng, 25) || isLast && chance(rng, 25):
 		s.items = []string{"a", "b"}
 	case !isLast:
 		s.result = oneOf(rng, media...)
-		s.sensitive, s.truncates = s.result == token, s.result != noResult && chance(rng, 20)
+		s.truncates = s.result != noResult && chance(rng, 20)
 	}
+	s.sensitive = s.result == token
 	if s.effect != syncs && !s.isCalled {
 		if chance(rng, 15) {
 			s.idleMinutes = someMinutes(rng)

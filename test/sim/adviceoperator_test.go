@@ -66,6 +66,9 @@ func (in *incident) readAlerts() (commands []string) {
 			in.t.Fatal(err)
 		}
 		latest[m.Job] = m.Fix
+		if id, ok := strings.CutPrefix(m.Fix, "rota retry "); ok && in.freshest().Read().Run(id) == nil {
+			delete(latest, m.Job) // the run has left memory since the alert
+		}
 	}
 	in.alertsRead = len(messages)
 	for _, f := range in.flows {
@@ -89,7 +92,7 @@ func (in *incident) follow(args []string, depth int) {
 	if code != 0 && questions == nil {
 		in.failf(f, "the advised command %q has exited with %d:\n%s", strings.Join(args, " "), code, out)
 	}
-	if args[0] != "why" && !strings.Contains(out, "add --yes") {
+	if args[0] != "why" {
 		in.settle()
 	}
 	answered := false
@@ -102,9 +105,13 @@ func (in *incident) follow(args []string, depth int) {
 		answered = in.decide(q, depth) || answered
 	}
 	rest := notAdvice.ReplaceAllString(printedQuestion.ReplaceAllString(out, ""), "")
-	if strings.Contains(out, "add --yes") {
+	switch advice := advisedCommand.FindStringSubmatch(rest); {
+	case strings.Contains(out, "add --yes"):
 		in.confirm(args)
-	} else if advice := advisedCommand.FindStringSubmatch(rest); advice != nil && args[0] == "why" && !answered {
+	case answered:
+	case slices.Contains(args, "--dry-run"):
+		in.follow(slices.DeleteFunc(args, func(arg string) bool { return arg == "--dry-run" }), depth+1)
+	case args[0] == "why" && advice != nil:
 		in.follow(strings.Fields(advice[1]), depth+1)
 	}
 }

@@ -46,7 +46,7 @@
 // # Following the advice
 //
 // TestAdviceDoesAllWorkOnce generates jobs (advicejobs_test.go), and simulates what their processes read and write
-// (adviceworld_test.go). The jobs suffer failures, broken versions, pauses, side runs and a restore. An operator then runs
+// (adviceworld_test.go). The jobs suffer failures, broken versions, pauses, side runs, outages and a restore. An operator then runs
 // the commands that alerts, "rota why" and "rota heal" print (adviceoperator_test.go), and answers their questions from
 // what the author of the job knows (advicetruth_test.go). The judge compares rota's claims with the effects of the
 // processes (advicejudge_test.go). A failed seed prints the job and the end of its story.
