@@ -113,7 +113,9 @@ export function routingChange(task: TaskSpec, routing: string): TaskSpec {
   const broadcast = routing === "broadcast";
   const handler = { ...task.handler, routing: broadcast ? undefined : routing };
   if (!broadcast && !task.shards?.per_executor) return { handler };
-  const change = parking(task, { shards: broadcast });
+  // Parked shards with per_executor would return with the next change of the driver.
+  const shards = task.shards && { ...task.shards, per_executor: undefined };
+  const change = parking({ ...task, shards }, { shards: broadcast });
   return { ...change, handler, shards: broadcast ? { ...change.shards, per_executor: true } : undefined };
 }
 
