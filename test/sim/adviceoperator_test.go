@@ -50,6 +50,9 @@ func (in *incident) attend() bool {
 		if time.Since(time.Now().Truncate(jobPeriod)) > jobPeriod/2 { // an answer must take effect before the next run
 			in.nextPeriod()
 		}
+		if id, ok := strings.CutPrefix(command, "retry "); ok && in.freshest().Read().Run(id) == nil {
+			continue // the run has left memory since its alert
+		}
 		before := len(in.deeds)
 		in.follow(strings.Fields(command), 0)
 		started += len(in.deeds) - before
@@ -66,9 +69,6 @@ func (in *incident) readAlerts() (commands []string) {
 			in.t.Fatal(err)
 		}
 		latest[m.Job] = m.Fix
-		if id, ok := strings.CutPrefix(m.Fix, "rota retry "); ok && in.freshest().Read().Run(id) == nil {
-			delete(latest, m.Job) // the run has left memory since the alert
-		}
 	}
 	in.alertsRead = len(messages)
 	for _, f := range in.flows {
