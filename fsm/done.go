@@ -43,10 +43,18 @@ func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
 		return ""
 	case result == model.RunCancelled && (row.Failure.IsCancelledOnRequest() || countsRestored && row.Failure.Is(model.CauseRestored)):
 		return model.UndoneCancelled
-	case row.Healable() && !row.MayHaveRun() && IsMissed(v, row), countsRestored && row.MayHaveRun() && !v.wasPausedFor(row):
+	case v.countsAsMissed(row):
 		return model.UndoneMissed
 	}
 	return ""
+}
+
+// countsAsMissed reports whether a row was skipped although its work was due. That includes the times that a restore has skipped.
+func (v *View) countsAsMissed(row *model.Fire) bool {
+	if row.MayHaveRun() {
+		return v.supports(model.FeatureRestoredUndone) && !v.wasPausedFor(row)
+	}
+	return row.Healable() && IsMissed(v, row)
 }
 
 // wasPausedFor reports whether a job was already paused at the first scheduled time of a row.

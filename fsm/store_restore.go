@@ -95,13 +95,7 @@ func (s *restoration) adapt(obj any) {
 		}
 	case *Follow:
 		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since
-			if s.own.supports(model.FeatureFollowerGaps) {
-				for _, dropped := range append(row.Days, Success{At: row.At, For: row.For}) {
-					row.extendGap(dropped.At)
-					s.noteUndone(dropped.For)
-				}
-			}
-			row.RunID, row.At, row.For, row.Days = "", 0, 0, nil
+			s.dropSuccesses(row)
 		}
 	case *model.Watch: // events since the backup may have had their runs
 		row.Epoch, row.Since, row.Marks = row.Epoch+1, s.cmd.At, nil
@@ -115,6 +109,17 @@ func (s *restoration) adapt(obj any) {
 			row.Pending, row.Open = 0, 0
 		}
 	}
+}
+
+// dropSuccesses removes the successes that a follower has not followed yet, and notes them as a gap.
+func (s *restoration) dropSuccesses(row *Follow) {
+	if s.own.supports(model.FeatureFollowerGaps) {
+		for _, dropped := range append(row.Days, Success{At: row.At, For: row.For}) {
+			row.extendGap(dropped.At)
+			s.noteUndone(dropped.For)
+		}
+	}
+	row.RunID, row.At, row.For, row.Days = "", 0, 0, nil
 }
 
 // noteUndone records in the result that the work of a time may not be done. t may be 0.

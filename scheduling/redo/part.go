@@ -104,7 +104,7 @@ func (p *Planner) part(key model.JobKey, source *model.Run, part model.RunPart) 
 		case !before[t.Name]:
 		case fsm.GuardsWithApproval(p.View, key.Namespace, t):
 			err = inputError(key, t.Name, "includes an approval, which must be given again")
-		case rt == nil && (t.When != "" || t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0):
+		case rt == nil && t.MaySkipItself():
 			err = inputError(key, t.Name, "decides whether later tasks run, and no run in memory has its result")
 		case rt != nil && rt.ForDependents() == model.TaskSkipped && skipped[t.Name] == "":
 			skipped[t.Name] = t.Name

@@ -21,11 +21,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		e.suggestNewRun(r)
 		return
 	}
-	if id := e.state.DoneAfterBackup(r); id != "" {
-		e.line("Its work was done by run %s after the backup from which the cluster was restored", id)
-		return
-	}
-	if !r.Side && e.state.losses().RestoredAt > r.EndedAt && e.suggestForTime(r.FireTime()) { // a heal knows what the archive lacks
+	if e.suggestAfterRestore(r) {
 		return
 	}
 	changed := job.Version != r.Version
@@ -64,6 +60,15 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	default:
 		e.suggest("%sTo retry it: rota retry %s", output, r.ID)
 	}
+}
+
+// suggestAfterRestore gives the advice for a failed run that came from a backup. It reports whether it has given any.
+func (e *explanation) suggestAfterRestore(r *model.Run) bool {
+	if id := e.state.DoneAfterBackup(r); id != "" {
+		e.line("Its work was done by run %s after the backup from which the cluster was restored", id)
+		return true
+	}
+	return !r.Side && e.state.losses().RestoredAt > r.EndedAt && e.suggestForTime(r.FireTime()) // a heal knows what the archive lacks
 }
 
 // suggestAwaitedFirst gives the advice for the run that a failed run has waited for, if that one has not succeeded either. It
