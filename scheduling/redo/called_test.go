@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
@@ -71,5 +72,19 @@ func TestAKeptCallIsAsOutdatedAsItsTasks(t *testing.T) {
 		if got := summary(l.planner().MakeUp(l.timeOf(failed), Request{})); got != want {
 			t.Errorf("%s: the plan is %s, want %s", name, got, want)
 		}
+	}
+}
+
+func TestKeepIsNotOfferedForACalledRunThatCannotResume(t *testing.T) {
+	l, child := newCallingLab(t, task("extract"))
+	child.Tasks = append(child.Tasks, task("load", "extract"))
+	l.Put(l.now, child)
+	failed := l.night(loadFails)
+	child.Tasks[1].Args = []string{"${tasks.extract.output}"} // the failed run has not collected that output
+	l.Put(l.now, child)
+	plan := l.planner().MakeUp(l.timeOf(failed), Request{})
+	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
+	if summary(plan) != model.DoubtNoResume || q.Choices[0].Command != "--from-task call" {
+		t.Errorf("the plan is %s, and the question is %q", summary(plan), q.Lines())
 	}
 }

@@ -298,7 +298,7 @@ func (s *resumption) doubtsOfCalled(child *model.Run) []model.Doubt {
 	plan, err := p.resume(child, Retry{Request: Request{Preceded: s.Preceded}, Update: s.Update})
 	switch {
 	case err != nil && p.View.HasDoneWork(child):
-		return []model.Doubt{{Kind: model.DoubtRepeats, Text: p.text("a part of run %s has succeeded, and it cannot be resumed (%s)", child.ID, err)}}
+		return []model.Doubt{{Kind: model.DoubtNoResume, Text: p.text("a part of run %s has succeeded, and it cannot be resumed (%s)", child.ID, err)}}
 	case err != nil:
 		return nil
 	}
