@@ -81,6 +81,9 @@ func (v *View) nextRunCovers(version *model.JobVersion, t model.Time, row *model
 		return false
 	}
 	owed := v.owedAfterRunOf(row, LatestRun(row, b).RunID)
+	if strandsData(version, owed) {
+		return false
+	}
 	for r := range v.endedRuns(key) {
 		if !r.DidRegularWork() || r.Recency() <= t || r.Selection != nil || r.Part != nil || r.Origin != "" || r.Premature || v.Spec(r) == nil {
 			continue
@@ -94,4 +97,20 @@ func (v *View) nextRunCovers(version *model.JobVersion, t model.Time, row *model
 		}
 	}
 	return false
+}
+
+// strandsData reports whether one of the failed tasks comes after a load that has advanced its run.task_last_success. Later runs
+// continue from that value, so they do not give the failed task the data that it has missed.
+func strandsData(version *model.JobVersion, failed []string) bool {
+	if len(failed) == 0 || !version.Outline().ReadsTaskLastSuccess {
+		return false
+	}
+	loads, hasFailed, advanced := model.LoadsOf(version.Spec(), model.IsTaskLastSuccess), setOfNames(failed), &model.RunPart{}
+	for _, reader := range loads.Readers {
+		if !slices.ContainsFunc(loads.Steps([]*model.Task{reader}, nil), func(t *model.Task) bool { return hasFailed[t.Name] }) {
+			advanced.Tasks = append(advanced.Tasks, reader.Name)
+		}
+	}
+	after, _ := advanced.Selected(version.Spec())
+	return slices.ContainsFunc(failed, func(name string) bool { return after[name] })
 }

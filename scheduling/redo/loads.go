@@ -38,7 +38,16 @@ func (p *Planner) doubtLoads(plan *Plan, run *model.Run, version *model.JobVersi
 			p.doubtFullLoadOfCall(plan, t)
 		}
 	}
-	steps = slices.DeleteFunc(steps, func(name string) bool { return runs != nil && !runs(name) })
+	isKept := func(name string) bool { return runs != nil && !runs(name) }
+	// A failed run does not advance run.last_success, so the later run has also repeated the tasks that a retry keeps.
+	overtaken := slices.IndexFunc(steps, func(name string) bool {
+		return isKept(name) && slices.ContainsFunc(version.Task(name).References(), model.IsLastSuccess)
+	})
+	if overtaken >= 0 && !slices.ContainsFunc(steps, runs) {
+		plan.doubt(model.DoubtLoaded, p.text("a later run has loaded its period, and task %s would load it again", steps[overtaken]))
+		return
+	}
+	steps = slices.DeleteFunc(steps, isKept)
 	if len(steps) > 0 {
 		// The later run has done the work of the load, but not that of a task that has never started.
 		if plan.run != nil && !slices.ContainsFunc(steps, func(name string) bool { return p.stateOf(plan.run, name) != model.TaskFailed }) {

@@ -229,7 +229,7 @@ func (p *Planner) RetryFor(plan *Plan) *model.Choice {
 	if len(retry.Doubts) > 0 {
 		flags = append(flags, "--keep")
 	}
-	text := p.text("Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done.", listed, run.ID)
+	text := p.text("Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done, and the rest needs none of its files.", listed, run.ID)
 	if run.Failure.Is(model.CauseSkipped) {
 		text = p.text("Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.", run.ID, listed)
 	}
