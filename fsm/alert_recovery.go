@@ -62,7 +62,7 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 	} else if !stale {
 		countFailuresOfJob(c, stats, r)
 	}
-	if stale {
+	if stale || r.Part != nil {
 		return
 	}
 	if c.supports(model.FeatureLastRunTimes) {
@@ -71,7 +71,7 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 	if c.supports(model.FeatureNewerSuccess) {
 		noteProgress(stats, r)
 	}
-	if c.supports(model.FeatureUsualDuration) && r.DidRegularWork() && r.Part == nil && r.Retries == 0 && r.StartedAt != 0 {
+	if c.supports(model.FeatureUsualDuration) && r.DidRegularWork() && r.Retries == 0 && r.StartedAt != 0 {
 		noteDuration(stats, model.Duration(max(r.EndedAt-r.StartedAt, 0)))
 	}
 }

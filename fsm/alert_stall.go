@@ -134,7 +134,7 @@ func noteProgress(stats *model.JobStats, r *model.Run) {
 		if stats.TimesDue, stats.DueSince = 0, 0; stats.Stall.Is(model.CauseStalled) {
 			stats.Stall = nil
 		}
-		if r.Retries == 0 && r.StartedAt != 0 && !r.Idle && r.Part == nil {
+		if r.Retries == 0 && r.StartedAt != 0 && !r.Idle {
 			stats.LastTook = model.Duration(r.EndedAt - r.StartedAt)
 		}
 	case r.State == model.RunFailed: // it is reported as a failure

@@ -56,10 +56,10 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 
 // closesFailure reports whether a run ends a failure although it has skipped the tasks that had failed. That is the case
 // if it was for the failed time itself, or if it is a later time of the job: its schedule may not run these tasks again for
-// a long time, and the ledger keeps the failed time.
+// a long time, and the ledger keeps the failed time. A run of some tasks has not decided to skip the others.
 func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	isLaterTime := r.FireTime() != 0 && !r.ByHand()
-	return r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil)
+	return r.Part == nil && (r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil))
 }
 
 // repeatsPartialRun reports whether the partial run r can end the failure in t. This is the case if r repeats the
@@ -187,9 +187,10 @@ func (w *workOnNodes) add(v *View, r *model.Run) {
 	}
 }
 
-// unfinishedAfter returns the unfinished work of a trouble that an ended run has not done.
+// unfinishedAfter returns the unfinished work of a trouble that an ended run has not done. A run of some tasks does none of it,
+// because the tasks after them have not run either.
 func (v *View) unfinishedAfter(t *model.Trouble, r *model.Run) []string {
-	if len(t.Unfinished) == 0 || r.Recency() < min(t.FailedFor, t.FailingSince) {
+	if len(t.Unfinished) == 0 || r.Part != nil || r.Recency() < min(t.FailedFor, t.FailingSince) {
 		return t.Unfinished
 	}
 	var work workOnNodes

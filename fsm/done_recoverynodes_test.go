@@ -17,6 +17,12 @@ func (l *lab) runOnNodes(failing []string, selected ...string) {
 	if len(selected) > 0 {
 		cmd.Selection, nodes = selecting(selected...), selected
 	}
+	l.playOnNodes(cmd, nodes, failing)
+}
+
+// playOnNodes starts a run and ends its attempts, which fail on the nodes in failing.
+func (l *lab) playOnNodes(cmd StartRun, nodes, failing []string) {
+	l.t.Helper()
 	l.must(model.OpStartRun, cmd)
 	for range 20 {
 		if !l.view().RunActive(cmd.ID) {
@@ -67,5 +73,16 @@ func TestARunOnTheFailedNodeIsNoRecoveryWhileOthersLackALaterTask(t *testing.T) 
 	l.put(spec("a", 0, onEachNode("install"), onEachNode("restart", "install")))
 	l.runOnNodes([]string{"n1"})
 	l.runOnNodes(nil, "n1")
+	l.wantFailing("a", true)
+}
+
+func TestARunOfOnlyTheFailedTaskIsNoRecovery(t *testing.T) {
+	l := labWithNodes(t)
+	l.node("n3", 1)
+	l.put(spec("a", 0, onEachNode("deploy"), process("publish", "deploy")))
+	l.runOnNodes([]string{"n1"})
+	l.now += second
+	part := &PlannedPart{RunPart: model.RunPart{Tasks: []string{"deploy"}, Only: true}, Side: true}
+	l.playOnNodes(StartRun{At: l.now, ID: "part", Job: key("a"), Part: part}, []string{"n1", "n2", "n3"}, nil)
 	l.wantFailing("a", true)
 }

@@ -128,7 +128,9 @@ func countForTime(c *change, r *model.Run, t, skippedIn model.Time) {
 	case !b.Queued:
 		b = new(*b)
 		b.Trigger, b.By, b.RequestedAt, b.EndedAt, b.HadParams = r.Trigger, r.StartedBy, r.CreatedAt, 0, false
+		b.Repeats = b.Repeats || r.Part != nil
 	}
+	r.LoadsFrom = unloadedFrom(b)
 	linkBackfill(c, b, r)
 }
 

@@ -29,6 +29,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		b.RunID, b.Result, b.Healed, b.HadParams = old.RunID, old.Result, old.Healed, old.HadParams
 		b.Uncounted, b.NoWork, b.Prior = old.Uncounted, old.NoWork, old.Prior
 		b.Repeats = c.supports(model.FeaturePlannedRedo) && !old.HadParams && AsksToRepeat(&c.View, row, old)
+		b.LoadsFrom = cmp.Or(b.LoadsFrom, unloadedFrom(old))
 		if c.supports(model.FeatureHealUndone) {
 			b.EndedAt = old.EndedAt
 		}
@@ -41,6 +42,14 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	}
 	c.put(tableBackfills, b)
 	return true
+}
+
+// unloadedFrom returns the beginning of the period that a request was to reload and has not, or 0.
+func unloadedFrom(b *model.Backfill) model.Time {
+	if b.Result == model.RunSucceeded {
+		return 0
+	}
+	return b.LoadsFrom
 }
 
 // hidesFailure reports whether a row that a restore has brought back is skipped on purpose or done, although a later run has failed.

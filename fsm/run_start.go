@@ -91,6 +91,10 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		if old != nil { // its attempts would be taken for those of the new run
 			return nil, fmt.Errorf("%w: the idempotency key belongs to run %s, which was refused: use a new key", model.ErrConflict, old.ID)
 		}
+		if run.For != 0 && c.isUnderWay(c.Fire(cmd.Job, run.For), c.Backfill(cmd.Job, run.For)) { // the part would count in its place
+			return nil, fmt.Errorf("%w: another run of job %s for %s is queued or active: repeat the request when it has ended",
+				model.ErrConflict, cmd.Job, run.For.Seconds())
+		}
 		return run, startPart(c, run, cmd.Part, func() { linkToTime(c, run, cmd) })
 	}
 	if cmd.NotBefore != 0 {
@@ -119,7 +123,8 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 // linkToTime lets a new run take the place of the run that it repeats, or count for the time that its command names.
 func linkToTime(c *change, run *model.Run, cmd *StartRun) {
 	if run.RetryOf != "" {
-		run.Caller = c.Run(run.RetryOf).Caller
+		old := c.Run(run.RetryOf)
+		run.Caller, run.LoadsFrom = old.Caller, old.LoadsFrom
 		adoptTime(c, run)
 	} else if run.For != 0 {
 		countForTime(c, run, run.For, cmd.For.Row)

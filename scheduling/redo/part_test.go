@@ -158,8 +158,50 @@ func TestABackfillLimitsTheLastSuccessOfItsRun(t *testing.T) {
 	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
 		At: l.now, Trigger: model.TriggerBackfill, Again: true, Anew: true, Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: night.For, LoadsFrom: from}}}},
 	})
+	l.play(loadFails)
+	first := l.latestOf(night)
+	l.heal(model.Answer{Keep: true}, nil, night)
+	if healed := l.latestOf(night); first.TaskLastSuccess["load"] != from || healed.TaskLastSuccess["load"] != from || healed.State != model.RunSucceeded {
+		t.Errorf("the run loads since %s, and its heal since %s; want %s", first.TaskLastSuccess["load"], healed.TaskLastSuccess["load"], from)
+	}
+}
+
+// repeatPart returns the command with which a retry repeats a part of a successful run.
+func (l *lab) repeatPart(run *model.Run, name string) fsm.StartRun {
+	planned, err := l.planner().PartOfRun(job, run, model.RunPart{Tasks: []string{name}})
+	if err != nil {
+		l.t.Fatal(err)
+	}
+	cmd := fsm.StartRun{At: l.now, ID: "part", Job: job, Time: run.RunTime(), Part: planned}
+	if run.For != 0 {
+		cmd.For = &fsm.BackfillTime{Time: run.For}
+	}
+	return cmd
+}
+
+func TestAPartDoesNotTakeThePlaceOfAQueuedTime(t *testing.T) {
+	l := newLab(t, task("extract"), task("load", "extract"))
+	night := l.night(nil)
+	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
+		At: l.now, Trigger: model.TriggerBackfill, Again: true, Anew: true, Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: night.For}}}},
+	})
+	if result, _ := l.Entry(model.OpStartRun, l.repeatPart(night, "load")); !errors.Is(result.Err, model.ErrConflict) {
+		t.Errorf("the request returns %v", result.Err)
+	}
+}
+
+func TestAPartDoesNotEndTheFailureOfAnotherTask(t *testing.T) {
+	l := newLab(t, task("load"), task("other"))
+	l.change(func(s *model.JobSpec) { s.Schedules = nil })
+	at := l.now - day
+	for i, codes := range []map[string]int{nil, loadFails} {
+		l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: fmt.Sprint("whole", i), Job: job, Time: at})
+		l.play(codes)
+	}
+	before := l.Store.Read().Stats(job).LastSuccessAt
+	l.Do(model.OpStartRun, l.repeatPart(l.Store.Read().Run("whole0"), "other"))
 	l.play(nil)
-	if since := l.latestOf(night).TaskLastSuccess["load"]; since != from {
-		t.Errorf("the run loads since %s, want %s", since, from)
+	if stats := l.Store.Read().Stats(job); stats.FailedInRow == 0 || stats.LastSuccessAt != before {
+		t.Errorf("the job's counts are %+v", stats)
 	}
 }

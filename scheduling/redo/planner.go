@@ -104,7 +104,9 @@ func answeredBy(makeUp string) func(model.Doubt) bool {
 // settle removes the doubts that a person's answer, or the job's make_up, removes without changing the plan.
 func (plan *Plan) settle(answer model.Answer, makeUp string) {
 	if !answer.IsZero() {
-		plan.Doubts = slices.DeleteFunc(plan.Doubts, func(d model.Doubt) bool { return answerRules[d.Kind].keep })
+		plan.Doubts = slices.DeleteFunc(plan.Doubts, func(d model.Doubt) bool {
+			return answerRules[d.Kind].keep && (answer.Keep || d.Kind != model.DoubtParamGone) // naming a task does not give up a param
+		})
 	}
 	if makeUp == model.MakeUpKeep || plan.Resume == nil {
 		plan.Doubts = slices.DeleteFunc(plan.Doubts, answeredBy(makeUp))

@@ -285,6 +285,10 @@ func TestADryRunIsNotUpdatedIntoARealOne(t *testing.T) {
 			t.Errorf("with update = %t, the plan is %+v, %v", update, plan, err)
 		}
 	}
+	fromTask := Retry{Update: true, Request: Request{Answer: model.Answer{FromTasks: []string{"load"}}}}
+	if plan, err := l.planner().Run(l.Store.Read().Run("dry"), fromTask); err != nil || summary(plan) != model.DoubtParamGone {
+		t.Errorf("with a task to repeat, the plan is %+v, %v", plan, err)
+	}
 }
 
 func TestARunThatLacksAResultCanBeHealedFromItsTask(t *testing.T) {
@@ -295,5 +299,22 @@ func TestARunThatLacksAResultCanBeHealedFromItsTask(t *testing.T) {
 	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
 	if summary(plan) != model.DoubtNoResume || q.Choices[0].Command != "--from-task extract" {
 		t.Errorf("the question is %q", q.Lines())
+	}
+}
+
+func TestALoadThatPassesOnAFileIsNeitherLostNorRepeatedUnasked(t *testing.T) {
+	for _, c := range []struct{ value, makeUp, want string }{
+		{"task_last_success", model.MakeUpNextRun, model.DoubtLoaded}, // the later run has continued after the lost data
+		{"last_success", model.MakeUpNextRun, "covered"},
+		{"last_success", "", model.DoubtLoaded},
+	} {
+		l := newLab(t, with(task("extract"), func(t *model.Task) { t.Args = []string{"${run." + c.value + "}"} }), task("load", "extract"))
+		l.change(func(s *model.JobSpec) { s.MakeUp = c.makeUp })
+		l.night(nil)
+		failed := l.night(loadFails)
+		l.night(nil)
+		if got := summary(l.planner().MakeUp(l.timeOf(failed), Request{})); !strings.Contains(got, c.want) {
+			t.Errorf("%+v: the plan is %s", c, got)
+		}
 	}
 }

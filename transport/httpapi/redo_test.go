@@ -26,6 +26,17 @@ func TestARetryOfASuccessStartsANewRunOfSomeTasks(t *testing.T) {
 	}
 }
 
+func TestAPartOfADryRunIsRefusedOnceItsParamIsGone(t *testing.T) {
+	w, job := healthyWorld(t), spec("a")
+	job.Params = []model.Param{{Name: "dry_run", Default: new("no")}}
+	w.putJob(job, 0)
+	id := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", `{"params": {"dry_run": "yes"}}`), http.StatusCreated).ID
+	w.arm(id, 1)
+	w.ended(id)
+	w.putJob(spec("a"), 0)
+	wantError(t, w.call("POST", "/v1/runs/"+id+"/retry", api.RetryRun{FromTasks: []string{"main"}}), http.StatusConflict, api.CodeConflict, `"dry_run"`)
+}
+
 func TestARunnerCannotStartAPartOfAJob(t *testing.T) {
 	w, _ := secured(t)
 	w.putJob(spec("a"), 0)

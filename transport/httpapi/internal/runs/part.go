@@ -99,7 +99,13 @@ func (a *API) partOfSuccess(r *http.Request, body *api.RetryRun) (runRequest, pa
 		StartRun: fsm.StartRun{Job: run.JobKey()}, runTime: run.RunTime().Seconds(), nodes: run.Selection.Chosen(),
 		part: &partRequest{RunPart: model.RunPart{Tasks: body.FromTasks}, repeats: run},
 	}
-	return request, func(spec *model.JobSpec) (map[string]string, error) { return paramsOfRetry(c, v.Spec(run), spec, run) }, nil
+	return request, func(spec *model.JobSpec) (map[string]string, error) {
+		if name := redo.GoneParam(run, spec); name != "" {
+			return nil, fmt.Errorf(`%w: run %s was given the param %q, which the job no longer has: to run without it, use "rota run %s --from-task TASK"`,
+				model.ErrConflict, run.ID, name, run.JobKey())
+		}
+		return paramsOfRetry(c, v.Spec(run), spec, run)
+	}, nil
 }
 
 // describePart answers with the tasks that a request for a part would run.
