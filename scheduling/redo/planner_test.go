@@ -318,3 +318,25 @@ func TestALoadThatPassesOnAFileIsNeitherLostNorRepeatedUnasked(t *testing.T) {
 		}
 	}
 }
+
+func TestAQuestionSaysThatItsTimesMayNeedDifferentAnswers(t *testing.T) {
+	for second, want := range map[string]bool{"load": false, "report": true} {
+		l := newLab(t, task("extract"), task("load", "extract"), task("report", "load"))
+		runs := []*model.Run{l.night(loadFails), l.night(map[string]int{second: 1})}
+		l.night(nil)
+		plans := []*Plan{l.planner().MakeUp(l.timeOf(runs[0]), Request{}), l.planner().MakeUp(l.timeOf(runs[1]), Request{})}
+		q := l.planner().AskAboutTimes(plans, model.Range{}, func(...string) string { return "" })
+		if got := strings.Contains(strings.Join(q.Advice, ""), "narrow --from"); got != want {
+			t.Errorf("after a failure of %s, the advice is %q", second, q.Advice)
+		}
+	}
+}
+
+func TestTheOfferToMarkATaskAfterARestoreIsNotAskedAboutAgain(t *testing.T) {
+	l := newLab(t, task("load"))
+	failed := l.night(loadFails)
+	plan := l.planner().MakeUp(l.timeOf(failed), Request{Unknown: "a restore hides the outcome"})
+	if choice := l.planner().RetryFor(plan); choice == nil || !strings.HasSuffix(choice.Command, "--mark-done load --keep") {
+		t.Errorf("the choice is %+v", choice)
+	}
+}

@@ -55,10 +55,21 @@ func (p *Planner) AskAboutTimes(plans []*Plan, span model.Range, command func(fl
 	}
 	q := a.ask(text)
 	q.Range = &span
+	if slices.ContainsFunc(plans, func(plan *Plan) bool { return plan.failedTask() != plans[0].failedTask() }) {
+		q.Advice = append(q.Advice, p.text("These times have not failed in the same task, so they may need different answers. To answer for some of them, narrow --from and --to."))
+	}
 	if spec := p.View.LatestVersion(q.JobKey).Spec(); spec.MakeUp == "" && a.has(model.DoubtOtherRun, model.DoubtLoaded) && plans[0].mayBeCovered && !p.View.IsAwaited(spec) {
 		q.Advice = append(q.Advice, p.text(`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`))
 	}
 	return q
+}
+
+// failedTask returns the task in which the plan's run has failed, or "" if none is known.
+func (plan *Plan) failedTask() string {
+	if plan.run == nil || plan.run.Failure == nil {
+		return ""
+	}
+	return plan.run.Failure.Task
 }
 
 func (a *questioner) ask(text string) *model.Question {
@@ -226,7 +237,7 @@ func (p *Planner) RetryFor(plan *Plan) *model.Choice {
 		return nil
 	}
 	flags, listed := flagForEach("--mark-done", marks), model.Few(marks, maxNamedTasks)
-	if len(retry.Doubts) > 0 {
+	if len(retry.Doubts) > 0 || plan.Has(model.DoubtUnknown) { // a gap in the history concerns this retry too
 		flags = append(flags, "--keep")
 	}
 	text := p.text("Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done, and the rest needs none of its files.", listed, run.ID)

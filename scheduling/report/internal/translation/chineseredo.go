@@ -55,6 +55,8 @@ var chineseRedo = Locale{
 		"全部重新运行。如果已成功的工作（例如付款或邮件）不能执行两次，则不应选择此项。",
 	"Run everything again, and load all data. This is wrong if data must not be loaded twice, or other work must not happen twice.": "" +
 		"全部重新运行，并加载全部数据。如果数据不能加载两次，或其他工作不能执行两次，则不应选择此项。",
+	"These times have not failed in the same task, so they may need different answers. To answer for some of them, narrow --from and --to.": "" +
+		"这些时间点并非在同一任务中失败，因此可能需要不同的回答。若只想回答其中一部分，请缩小 --from 和 --to 的范围。",
 	"Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done, and the rest needs none of its files.": "" +
 		"将运行 %[2]s 的任务 %[1]s 视为已完成，只运行其余部分。除非该工作确已完成，且其余部分不需要它的文件，否则不应选择此项。",
 	"Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.": "" +
