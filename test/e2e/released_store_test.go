@@ -194,7 +194,7 @@ func (e *estate) greet(program string) string {
 // getsNewDefaults reports whether a job changes when its file is applied again, because it relies on a default that has
 // changed since the release.
 func (e *estate) getsNewDefaults(job string) bool {
-	return !e.release.has(model.FeatureScripts) && slices.Contains([]string{"follower", "slices", "failing", "deploy", "unseal"}, job)
+	return job == "follower" || !e.release.has(model.FeatureScripts) && slices.Contains([]string{"slices", "failing", "deploy", "unseal"}, job)
 }
 
 // finish has everything that was going on come to its end, and judges it.
