@@ -119,7 +119,9 @@ func (s *site) fixByForm(tab *Tab) {
 	s.await("succeeded", "runs", "web/report")
 	confirm(tab, "Pause")
 	s.show(tab, "/ui/runs/"+failed)
-	confirm(tab, "Retry with the current version")
+	openAction(tab, "Retry with the current version")
+	answer(tab, "keep", "Will run") // the job has run since
+	submit(tab)
 	tab.WaitText(".heading .badge", "succeeded")
 }
 
