@@ -211,7 +211,8 @@ func (v *View) noteUnfinished(t *model.Trouble, r *model.Run) {
 		work.unfinished = append(work.unfinished, v.unfinishedAfter(t, r)...)
 	}
 	slices.Sort(work.unfinished)
-	if t.Unfinished = slices.Compact(work.unfinished); !known || len(t.Unfinished) > maxUnfinished {
+	t.Unfinished = slices.Compact(work.unfinished)
+	if !known || len(t.Unfinished) > maxUnfinished {
 		t.Unfinished = nil
 	}
 }

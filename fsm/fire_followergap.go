@@ -130,7 +130,8 @@ func closeGap(c *change, cmd *RecordMissedTimes) {
 		c.putFollow(&f)
 	}
 	for _, s := range cmd.Unpaired {
-		if s.At = cmd.At; !c.hasFollowed(cmd.Job, s) {
+		s.At = cmd.At
+		if !c.hasFollowed(cmd.Job, s) {
 			noteSuccess(c, c.Follow(cmd.Job, cmd.Upstream), s, true)
 		}
 	}

@@ -119,7 +119,8 @@ func followedTimes(t *testing.T, seconds []int) (ran []int) {
 			t.Fatalf("%d runs can start after %v", len(free), ran)
 		}
 		work(l, free[0].ID, nil)
-		if ran = append(ran, int(free[0].RunTime()/second)); len(ran) == 3 {
+		ran = append(ran, int(free[0].RunTime()/second))
+		if len(ran) == 3 {
 			upstream(seconds[len(seconds)-1])
 		}
 	}

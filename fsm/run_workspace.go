@@ -173,7 +173,8 @@ func (v *View) planWorkspace(p *retryPlan) {
 		}
 		return
 	}
-	if p.newWorkspace = v.whyNotSameWorkspace(p.run, p.old.Spec(), p.now.Spec()); p.newWorkspace == "" {
+	p.newWorkspace = v.whyNotSameWorkspace(p.run, p.old.Spec(), p.now.Spec())
+	if p.newWorkspace == "" {
 		p.newWorkspace = v.whyWorkspaceIsAway(p.run)
 	}
 }

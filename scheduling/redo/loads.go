@@ -139,7 +139,8 @@ func (p *Planner) renewLoads(cmd *fsm.RetryRunWithOptions, run *model.Run, versi
 		if !jobAdvanced && !taskAdvanced || !decidesAgain && !slices.ContainsFunc(steps, isUnfinished) && !slices.Contains(cmd.From, t.Name) {
 			continue
 		}
-		if cmd.Loads = renewed; jobAdvanced {
+		cmd.Loads = renewed
+		if jobAdvanced {
 			renewed.Job = current.Job
 		}
 		if taskAdvanced {

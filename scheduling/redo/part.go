@@ -79,7 +79,8 @@ func (p *Planner) part(key model.JobKey, source *model.Run, part model.RunPart) 
 	}
 	spec := version.Spec()
 	planned := &fsm.PlannedPart{RunPart: part}
-	if planned.Source = ""; source != nil {
+	planned.Source = ""
+	if source != nil {
 		planned.Source = source.ID
 	}
 	selected, before := part.Selected(spec)

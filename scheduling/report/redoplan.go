@@ -69,7 +69,7 @@ func (s *State) CheckRunForTime(cmd *fsm.StartRun) error {
 	t.Schedules = cmd.Schedules
 	request := redo.Request{Unknown: past.whyUnknown(t)}
 	plan := past.state.redoPlanner().NewRun(redo.Time{Job: t.job, Due: t.BackfillTime, Row: t.row, Requested: t.request}, cmd.Params, request)
-	// Whoever asks for a new run after a skip has decided to try again.
+	// A request for a new run answers the doubt about a skipped task.
 	doubts := plan.Without(model.DoubtSkipped)
 	if len(doubts) == 0 {
 		cmd.Basis = plan.Basis

@@ -18,7 +18,7 @@ const (
 	callTask = "call"
 )
 
-// effect says what a step does.
+// effect describes the work of a step.
 type effect string
 
 const (
