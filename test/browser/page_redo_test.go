@@ -19,6 +19,7 @@ func TestRedo(t *testing.T) {
 	s.await(`"format": 1[2-9]`, "settings", "-o", "json")
 	for name, test := range map[string]func(*testing.T, *site){
 		"heal": testQuestionOfAHeal, "retry": testQuestionOfARetry, "many rows": testQuestionsOfManyRows, "part": testPartOfAGraph,
+		"done": testMarkingTimesAsDone, "rebuild": testRebuild, "upstream": testRebuildOfAnUpstreamJob,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s
@@ -37,8 +38,14 @@ type nightlyGraph struct {
 // applyGraph applies a job with the given tasks, each as NAME or NAME:DEPENDENCY. A task fails while a file has its name.
 func (s *site) applyGraph(name, attributes string, tasks ...string) nightlyGraph {
 	g := nightlyGraph{s, name, s.t.TempDir()}
+	const schedule = "schedule {\ncron = \"0 3 * * *\"\nnot_after = \"2025-02-01T00:00:00Z\"\n}"
+	s.apply(fmt.Sprintf("job %q {\n%s\n%s\n%s}", name, attributes, schedule, g.tasks(tasks...)))
+	return g
+}
+
+// tasks returns the blocks of tasks that write to the graph's log.
+func (g nightlyGraph) tasks(tasks ...string) string {
 	var file strings.Builder
-	fmt.Fprintf(&file, "job %q {\n%s\nschedule {\ncron = \"0 3 * * *\"\nnot_after = \"2025-02-01T00:00:00Z\"\n}\n", name, attributes)
 	for _, task := range tasks {
 		task, dependency, depends := strings.Cut(task, ":")
 		command := fmt.Sprintf("test ! -e %[1]s/%[2]s && echo %[2]s $(echo $ROTA_RUN_TIME | cut -c9-10) >> %[1]s/log", g.dir, task)
@@ -48,17 +55,22 @@ func (s *site) applyGraph(name, attributes string, tasks ...string) nightlyGraph
 		}
 		file.WriteString("}\n")
 	}
-	s.apply(file.String() + "}")
-	return g
+	return file.String()
 }
 
 // backfill runs the first days of January 2025 while the given tasks fail.
 func (g nightlyGraph) backfill(days int, failing ...string) {
+	g.backfillDays(1, days, failing...)
+}
+
+// backfillDays is like backfill, for the days from first to last.
+func (g nightlyGraph) backfillDays(first, last int, failing ...string) {
 	for _, task := range failing {
 		writeFile(g.t, g.dir+"/"+task, nil)
 		defer os.Remove(g.dir + "/" + task)
 	}
-	g.CLI(g.node, "backfill", g.name, "--from", "2025-01-01T00:00:00Z", "--to", fmt.Sprintf("2025-01-%02dT00:00:00Z", days+1), "--wait")
+	const midnight = "2025-01-%02dT00:00:00Z"
+	g.CLI(g.node, "backfill", g.name, "--from", fmt.Sprintf(midnight, first), "--to", fmt.Sprintf(midnight, last+1), "--wait")
 	os.Remove(g.dir + "/log")
 }
 
@@ -75,6 +87,14 @@ func (g nightlyGraph) expectRan(want ...string) {
 	})
 	g.await(`"items": \[\]`, "runs", g.name, "--state", "running", "-o", "json")
 	os.Remove(g.dir + "/log")
+}
+
+// openDay opens the latest run for a day, which must be shown in the given state.
+func (g nightlyGraph) openDay(tab *Tab, day int, state string) {
+	g.t.Helper()
+	g.show(tab, "/ui/jobs/default/"+g.name+"/backfills")
+	tab.Click(fmt.Sprintf(`tr:has(time[datetime^="2025-01-0%d"]) a.mono`, day))
+	tab.WaitText(".heading .badge", state)
 }
 
 // onDays returns "TASK DAY" for each task and each of the first days.
@@ -107,7 +127,7 @@ func testQuestionOfAHeal(t *testing.T, s *site) {
 	openAction(tab, "Make up times", "from", "2025-01-01T00:00", "to", "2025-01-03T00:00")
 	awaitPreview(tab, "may have replaced the results of task")
 	awaitPreview(tab, `add make_up = "keep"`)
-	expectEval(t, tab, `[...document.querySelectorAll(".question input")].map(input => input.value).join()`, "keep,from_task,again")
+	expectEval(t, tab, `[...document.querySelectorAll(".question input")].map(input => input.value).join()`, "keep,from_task,again,rebuild")
 
 	answer(tab, "again", "It gets a new run")
 	answer(tab, "from_task", "Its run is resumed")
@@ -142,12 +162,7 @@ func testQuestionOfARetry(t *testing.T, s *site) {
 	g := s.applyGraph("report", "", "query", "send:query")
 	g.backfill(3, "send")
 	tab := s.browser.NewTab(t)
-	openDay := func(day int) {
-		s.show(tab, "/ui/jobs/default/report/backfills")
-		tab.Click(fmt.Sprintf(`tr:has(time[datetime^="2025-01-0%d"]) a.mono`, day))
-		tab.WaitText(".heading .badge", "failed")
-	}
-	openDay(1)
+	g.openDay(tab, 1, "failed")
 	openAction(tab, "Retry")
 	expectRefusal(tab, "Choose an answer")
 	answer(tab, "again", "A new run of the current version")
@@ -156,7 +171,7 @@ func testQuestionOfARetry(t *testing.T, s *site) {
 	tab.WaitFor("the new run is open", "location.href != "+quoted(failed))
 	g.expectRan("query 01", "send 01")
 
-	openDay(2)
+	g.openDay(tab, 2, "failed")
 	openAction(tab, "Retry one task")
 	answer(tab, "keep", "The failed shards of the task run again")
 	submit(tab)
@@ -188,6 +203,13 @@ func testQuestionsOfManyRows(t *testing.T, s *site) {
 	g.expectRan(onDays(days, "write")...)
 }
 
+// keepPart accepts the cause for which the preview refuses a part, and waits for the new preview.
+func keepPart(tab *Tab, preview string) {
+	tab.t.Helper()
+	tab.Click(".preview[aria-busy=false] [name^=keep]")
+	awaitPreview(tab, preview)
+}
+
 func testPartOfAGraph(t *testing.T, s *site) {
 	const days = 14
 	tasks := []string{"extract", "orders:extract", "revenue:orders", "dashboard:revenue"}
@@ -203,8 +225,15 @@ func testPartOfAGraph(t *testing.T, s *site) {
 	tab.Click("button[value=graph]")
 	tab.Click(".vertex[title=orders]")
 	openAction(tab, "Rerun from a task")
-	awaitPreview(tab, "Will run: 3 of 20 tasks\norders, revenue, dashboard")
-	awaitPreview(tab, "The workspace starts empty")
+	awaitPreview(tab, "an empty workspace, without the files of task extract")
+	keepPicture(tab, "part-refused")
+	expectRefusal(tab, "was not started")
+	keepPart(tab, "Will run: 3 of 20 tasks\norders, revenue, dashboard")
+	tab.Run(fill("dialog [name=task]", "revenue")) // another part needs another decision
+	awaitPreview(tab, "without the files of task extract, orders")
+	expectEval(t, tab, `document.querySelector(".preview input").checked`, false)
+	tab.Run(fill("dialog [name=task]", "orders"))
+	keepPart(tab, "Will run: 3 of 20 tasks")
 	expectAccessible(t, tab, "the dialog for one day")
 	keepPicture(tab, "part-en")
 	submit(tab)
@@ -223,7 +252,8 @@ func testPartOfAGraph(t *testing.T, s *site) {
 	openAction(tab, "从任务重跑")
 	tab.Click("dialog [value=period]")
 	setFields(tab, "from", "2025-01-01T00:00", "to", "2025-01-17T00:00")
-	awaitPreview(tab, "将有 14 次运行加入队列。 略过的时间：2 个。")
+	awaitPreview(tab, "请从任务 extract 开始重跑")
+	keepPart(tab, "将有 14 次运行加入队列。 略过的时间：2 个。")
 	expectAccessible(t, tab, "the dialog for a period")
 	keepPicture(tab, "part-zh")
 	submit(tab)
@@ -236,7 +266,11 @@ func testPartOfAGraph(t *testing.T, s *site) {
 	openAction(tab, "Rerun from a task")
 	tab.Click("dialog [value=now]")
 	tab.Click("dialog [name=only]")
-	awaitPreview(tab, "Will run: 1 of 20 tasks")
+	keepPart(tab, "Will run: 1 of 20 tasks")
 	submit(tab)
 	tab.WaitText("main", "This is a side run")
+	tab.WaitText(".heading .badge", "succeeded")
+	if log, _ := os.ReadFile(g.dir + "/log"); !strings.HasPrefix(string(log), "orders ") || strings.Count(string(log), "\n") != 1 {
+		t.Errorf("the side run has written %q", log)
+	}
 }

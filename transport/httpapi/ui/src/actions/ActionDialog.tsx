@@ -17,7 +17,7 @@ export interface Target {
   /** Empty if the action creates the target, and its name is entered in the dialog. */
   name: string;
   requires: Right;
-  /** Makes the change, with what was entered into the fields of the action. */
+  /** Makes the change, with what was entered into the fields of the action. If it resolves to a text, the confirmation has that. */
   perform: (form: FormData) => Promise<unknown>;
 }
 
@@ -150,13 +150,13 @@ const truncatedText = (n: number) =>
   t("Only the first {n} matching rows were selected. Narrow the filter for the others.", { n });
 
 /** Reports an action that has succeeded for all of its targets. `changed` is the sum of their results. */
-function doneText({ verb, targets, denied, selected, truncated, effect }: Request, changed: number): string {
+function doneText({ verb, targets, denied, selected, truncated, effect }: Request, changed: number, note: string): string {
   const total = selected ?? targets.length + denied;
   const done =
     selected === undefined && total === 1
       ? t("{action}: done.", { action: verb })
       : t("{action}: done for {n} of {total}.", { action: verb, n: targets.length, total });
-  return [done, effect?.(changed), truncated && truncatedText(total)].filter(Boolean).join(" ");
+  return [done, effect?.(changed), note, truncated && truncatedText(total)].filter(Boolean).join(" ");
 }
 
 /** Explains why the action has fewer targets than the person may expect. */
@@ -226,8 +226,10 @@ function Form({ action }: { action: Request }) {
   const close = () => (asked.value = null);
   const submit = async (form: FormData) => {
     setLeft(targets.length);
+    let note = "";
     const failed = await performAll(action, targets, form, (remaining, result) => {
       if (typeof result === "number") changed.current += result;
+      if (typeof result === "string") note = result;
       setLeft(remaining);
     });
     const [firstFailure] = failed.values();
@@ -237,7 +239,7 @@ function Form({ action }: { action: Request }) {
     if (failed.size < targets.length) action.onDone?.();
     if (firstFailure === undefined) {
       if (asked.value === action) close();
-      toast(doneText(action, changed.current));
+      toast(doneText(action, changed.current, note));
     } else if (asked.value !== action) {
       toast(
         `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure.message}`,

@@ -18,7 +18,8 @@ const nameOf = (question: Question) =>
   JSON.stringify([
     jobId(question),
     question.doubts.map(({ kind }) => kind),
-    question.choices.map(({ answer, tasks, run_id }) => [answer, tasks, run_id]),
+    // A rebuild is named by its job, so that the rows of a list can share an answer.
+    question.choices.map(({ answer, tasks, run_id, rebuild }) => [answer, tasks, rebuild?.job ?? run_id]),
   ]);
 
 /** The answer that the person has given to a question, if any. */
@@ -31,8 +32,8 @@ export function answerTo(question: Question, form: FormData): Choice | undefined
 
 /** Nothing was started, because a question has no answer. */
 export class Unanswered extends ApiError {
-  constructor() {
-    super(t("Nothing was started. Choose an answer in the preview first."));
+  constructor(message = t("Nothing was started. Choose an answer in the preview first.")) {
+    super(message);
   }
 }
 

@@ -1,7 +1,7 @@
 // Runs for past times: backfill covers any time of a job's schedules, and heal covers the times whose work is not done.
 
 import type { ComponentChildren } from "preact";
-import { ApiError, asApiError, send } from "../api/client";
+import { asApiError, send } from "../api/client";
 import { ownNamespace } from "../api/identity";
 import type { Answer, Backfilled, BackfilledJob, BackfillParams, Fire, Job, Question, UndoneTime, Unqueued } from "../api/schema";
 import { Badge, reasonText } from "../components/Badge";
@@ -18,7 +18,7 @@ import { Field, optionalField, Select, timeField, TimeField } from "./fields";
 import { inNamespaceOf } from "./jobs";
 import { Preview, refusalOf } from "./Preview";
 import { answerTo, maxListed, PreviewLimit, Questions, Remaining, Unanswered } from "./Question";
-import { Plan, planRetry, withAnswer } from "./retryPlan";
+import { markedText, nothingQueued, Plan, planRebuild, planRetry, WillMark, withAnswer } from "./retryPlan";
 import { givenParams, ParamFields } from "./start";
 
 export const skipReasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "restored"];
@@ -38,7 +38,7 @@ function JobTimes({ job }: { job: BackfilledJob }) {
 /** What will happen to one time. */
 function TimePlan({ time }: { time: UndoneTime }) {
   const id = jobId(time);
-  const plan = time.resumes ? t("Its run is resumed.") : t("It gets a new run.");
+  const plan = time.marks_done ? t("It is marked as done.") : time.resumes ? t("Its run is resumed.") : t("It gets a new run.");
   return (
     <p>
       <Badge state={time.state} /> {jobLabel(id)} <Time at={time.time} job={id} />{" "}
@@ -54,14 +54,27 @@ interface MakeUp extends Pick<Backfilled, "jobs"> {
   questions: Question[];
   /** The effects of answers that are retries of single runs, and the refusals of answers. */
   others: ComponentChildren[];
-  /** Resolves to the number of runs that it has queued. */
-  start: () => Promise<number>;
+  /** The number of times that it marks as done. They are not counted in `jobs`. */
+  marked: number;
+  /** Resolves to the number of runs that it has queued, or to a confirmation if it has only marked times as done. */
+  start: () => Promise<number | string>;
 }
 
 /** Sends a heal or a backfill with further parameters. `job` limits a heal to the job of a question. */
 type Request = (more: Params, answer?: Answer, job?: Params) => Promise<Backfilled>;
 
-/** Each answer is a request of its own, which takes the place of the original request for its job. */
+/** Moves the times that the answer "done" marks out of the counts of a plan. The other times of its job stay as they are. */
+function addMarks(plan: Omit<MakeUp, "start">, id: JobId, { from, to, queued, times = [] }: Backfilled) {
+  const isMarked = (row: UndoneTime) => jobId(row) === id && millis(row.time) >= millis(from) && millis(row.time) < millis(to);
+  const decided = plan.times.filter((row) => isMarked(row) && row.left_out).length;
+  plan.jobs = plan.jobs.map((job) =>
+    jobId(job) === id ? { ...job, left_out: job.left_out - decided, queued: Math.max(job.queued - queued + decided, 0) } : job,
+  );
+  plan.times = [...times, ...plan.times.filter((row) => !isMarked(row))];
+  plan.marked += queued;
+}
+
+/** Each answer is a request of its own. An answer for all times of a job takes the place of the original request for that job. */
 async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
   const whole = await request({ dry_run: true });
   const questions = whole.questions?.filter((question) => !!question) ?? [];
@@ -70,6 +83,7 @@ async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
     times: whole.times ?? [],
     questions: [...questions],
     others: [] as ComponentChildren[],
+    marked: 0,
   };
   const steps: (() => Promise<number>)[] = [];
   let unanswered = whole.jobs;
@@ -79,7 +93,11 @@ async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
     const isOther = (row: BackfilledJob | UndoneTime) => jobId(row) !== jobId(question);
     try {
       if (choice.run_id) {
-        const retry = await planRetry(choice.run_id, withAnswer({ update: true }, choice), form);
+        const retry = {
+          questions: [],
+          ...(planRebuild(question, choice, { update: true }) ??
+            (await planRetry(choice.run_id, withAnswer({ update: true }, choice), form))),
+        };
         plan.questions.push(...retry.questions);
         plan.times = plan.times.filter((time) => time.run_id !== choice.run_id);
         plan.others.push(
@@ -92,11 +110,18 @@ async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
         continue;
       }
       const { latest: again, ...answer } = withAnswer({}, choice);
+      const done = choice.answer === "done";
+      const job = { namespace: question.namespace, job: question.name };
       const answered = (dry_run: boolean) =>
-        request({ ...question.range, again, dry_run }, answer, { namespace: question.namespace, job: question.name });
-      const { jobs, times = [] } = await answered(true);
-      plan.jobs = [...jobs, ...plan.jobs.filter(isOther)];
-      plan.times = [...times, ...plan.times.filter(isOther)];
+        request({ ...(choice.range ?? question.range), again, dry_run }, done ? { done } : answer, job);
+      const result = await answered(true);
+      if (done) {
+        addMarks(plan, jobId(question), result);
+        steps.push(() => answered(false).then(() => 0));
+        continue;
+      }
+      plan.jobs = [...result.jobs, ...plan.jobs.filter(isOther)];
+      plan.times = [...(result.times ?? []), ...plan.times.filter(isOther)];
       unanswered = unanswered.filter(isOther);
       steps.push(async () => (await answered(false)).queued);
     } catch (error) {
@@ -109,8 +134,8 @@ async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
     let queued = 0;
     for (const step of steps) queued += await step();
     if (queued > 0) return queued;
-    if (plan.questions.length > 0) throw new Unanswered();
-    throw new ApiError(plan.jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
+    if (plan.marked > 0) return markedText();
+    throw plan.questions.length > 0 ? new Unanswered() : nothingQueued(plan.jobs[0]?.note);
   };
   return { ...plan, start };
 }
@@ -119,11 +144,15 @@ export function MakeUpPreview({ of: plans }: { of: MakeUp[] }) {
   const jobs = plans.flatMap((plan) => plan.jobs);
   const times = plans.flatMap((plan) => plan.times).sort((a, b) => Number(!a.left_out) - Number(!b.left_out));
   const sum = (key: "queued" | "left_out" | "covered") => jobs.reduce((all, job) => all + (job[key] ?? 0), 0);
+  const marked = plans.reduce((all, plan) => all + plan.marked, 0);
   return (
     <>
       <Questions of={plans.flatMap((plan) => plan.questions)} />
       <p>
-        <strong>{t("{n} run will be queued.|{n} runs will be queued.", { n: sum("queued") })}</strong>{" "}
+        {marked > 0 && <WillMark n={marked} />}{" "}
+        {(marked === 0 || sum("queued") > 0) && (
+          <strong>{t("{n} run will be queued.|{n} runs will be queued.", { n: sum("queued") })}</strong>
+        )}{" "}
         {sum("left_out") > 0 && t("Times that are left out: {n}.", { n: sum("left_out") })}{" "}
         {sum("covered") > 0 && t("Times whose work a later run has done: {n}.", { n: sum("covered") })}
       </p>
@@ -147,10 +176,14 @@ const planHeal = (query: Params, form: FormData) =>
 /** Plans a backfill of the period in the form's RangeFields. */
 export function planBackfill(id: JobId, form: FormData, times: Params, body: BackfillParams): Promise<MakeUp> {
   const query = { ...rangeOf(form, zoneFor(id)), ...times };
-  return planMakeUp((more, answer) => send("POST", jobApi(id, "/backfill", { ...query, ...more }), { ...body, ...answer }), form);
+  return planMakeUp(
+    (more, answer) =>
+      send("POST", jobApi(id, "/backfill", { ...query, ...more }), answer?.done ? answer : { ...body, ...answer }),
+    form,
+  );
 }
 
-export const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
+export const queuedText = (n: number) => (n > 0 ? t("{n} run was queued.|{n} runs were queued.", { n }) : "");
 
 const HealEffect = () => (
   <p>{t("Makes up each time with the current version, oldest first. A run that has partly succeeded is resumed.")}</p>

@@ -1,13 +1,14 @@
 // Plans retries with the answers that the form has for their questions.
 
 import { Fragment, type ComponentChildren } from "preact";
-import { send } from "../api/client";
-import type { Choice, Question, RetryPlan, RetryRun, Run, UnstartedStep } from "../api/schema";
+import { ApiError, send } from "../api/client";
+import type { Backfilled, Choice, Question, RetryPlan, RetryRun, Run, UnstartedStep } from "../api/schema";
 import { Facts, Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
-import { runApi } from "../urls";
+import { runApi, url } from "../urls";
 import { refusalOf } from "./Preview";
 import { answerTo, PreviewLimit, Questions, Remaining, Unanswered } from "./Question";
+import { rebuildAndRetry } from "./rebuild";
 import { runTarget, type RunRef } from "./runs";
 
 /** The dialog names this many tasks of each kind. */
@@ -36,20 +37,12 @@ export function Plan({ plan }: { plan: RetryPlan }) {
   if (plan.new_run && plan.tasks.length === 0) return <NewRun />;
   if (plan.new_run) {
     return (
-      <>
-        {plan.new_workspace && (
-          <Notice tone="warn">{t("The workspace starts empty, without the files of omitted tasks.")}</Notice>
-        )}
-        <Facts
-          rows={[
-            [
-              t("Will run: {n} of {total} tasks", { n: running.length, total: plan.tasks.length }),
-              <strong>{few(running)}</strong>,
-            ],
-            [t("Omitted"), few(kept)],
-          ]}
-        />
-      </>
+      <Facts
+        rows={[
+          [t("Will run: {n} of {total} tasks", { n: running.length, total: plan.tasks.length }), <strong>{few(running)}</strong>],
+          [t("Omitted"), few(kept)],
+        ]}
+      />
     );
   }
   return (
@@ -87,8 +80,39 @@ export interface PlannedRetry {
   options: RetryRun;
   /** What the retry will do. It is absent while its question has no answer. */
   effect?: ComponentChildren;
-  /** Resolves to the run that does the work, which may be a new one. */
-  start: () => Promise<Run>;
+  /** Resolves to the run that does the work, which may be a new one, or to a confirmation if nothing runs. */
+  start: () => Promise<Run | string>;
+}
+
+export const markedText = () => t("The chosen times were marked as done, without running anything.");
+
+export const WillMark = ({ n }: { n: number }) => (
+  <strong>
+    {t("{n} time will be marked as done, without running.|{n} times will be marked as done, without running.", { n })}
+  </strong>
+);
+
+export const nothingQueued = (note?: string) =>
+  new ApiError(note ?? t("Nothing was queued: no time in this period needs a run."));
+
+/** Plans the answer "done" to the question of a retry. */
+async function planDone({ namespace, name: job }: Question, { range }: Choice) {
+  const heal = async (dry_run: boolean) => {
+    const address = url("/v1/heal", { namespace, job, ...range, undone: true, dry_run });
+    const { queued, jobs } = await send<Backfilled>("POST", address, { done: true });
+    if (queued === 0) throw nothingQueued(jobs[0]?.note);
+    return queued;
+  };
+  return { effect: await heal(true).then((n) => <WillMark n={n} />, refusalOf), start: () => heal(false).then(markedText) };
+}
+
+/** Plans the answer "rebuild". It returns nothing for other answers. */
+export function planRebuild({ namespace }: Question, { rebuild, tasks, run_id }: Choice, options: RetryRun) {
+  if (!rebuild || !run_id) return;
+  return {
+    effect: <p>{t("The retry starts when the side run has succeeded. Keep this page open until then.")}</p>,
+    start: () => rebuildAndRetry({ ...rebuild, namespace, tasks }, run_id, options),
+  };
 }
 
 export const retryPlanOf = (id: string, options: RetryRun) => send<RetryPlan>("POST", runApi(id, "/retry/plan"), options);
@@ -101,6 +125,8 @@ export async function planRetry(id: string, given: RetryRun, form: FormData): Pr
   if (!plan.question) return { questions: [], options, start, effect: <Plan plan={plan} /> };
   const questions = [plan.question];
   if (!choice) return { questions, options, start: () => Promise.reject(new Unanswered()) };
+  const other = choice.answer === "done" ? await planDone(plan.question, choice) : planRebuild(plan.question, choice, given);
+  if (other) return { questions, options, ...other };
   const effect = options.latest ? <NewRun /> : await retryPlanOf(id, options).then((next) => <Plan plan={next} />, refusalOf);
   return { questions, options, start, effect };
 }

@@ -106,7 +106,7 @@ export function retry(selected: RunRef[]): Action {
       const changed = run.id in (await (found ?? find()));
       if (changed && !form.has("version"))
         throw new ApiError(t("The job has changed since this run. Choose a version, and try again."));
-      await (await bulk()).perform(run, form);
+      return (await bulk()).perform(run, form);
     },
   });
   return {

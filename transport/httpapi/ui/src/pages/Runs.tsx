@@ -26,12 +26,16 @@ export function RunState({ run }: { run: RunRecord }) {
   return <Badge state={run.state === "pending" && millis(run.scheduled_at) > clusterTime() ? "committed" : shownState(run)} />;
 }
 
+/** Whether a run only records that a person has marked its time as done. */
+export const isMark = ({ part }: Pick<RunRecord, "part">) => !!part && !part.tasks;
+
 function RunCause({ run }: { run: RunRecord }) {
+  if (isMark(run)) return <>{t("Marked as done")}</>;
   return (
     <>
       {run.part && (
         <>
-          <span class="tag" title={run.part.tasks.join(", ")}>
+          <span class="tag" title={run.part.tasks?.join(", ")}>
             {t("partial run")}
           </span>{" "}
         </>

@@ -19,7 +19,7 @@ import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
 import { jobApi, jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
-import { RunState, sideRunText } from "../Runs";
+import { isMark, RunState, sideRunText } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptList } from "./AttemptList";
 import { isLarge } from "./choose";
@@ -125,6 +125,8 @@ function Marks({ run }: { run: ApiRun }) {
 }
 
 function PartNotice({ part: { tasks, only, source_run_id: source } }: { part: RunPart }) {
+  if (!tasks)
+    return <Notice tone="info">{t("This run only records that a person has marked its time as done. No task has run.")}</Notice>;
   const values = { tasks: tasks.join(", ") };
   return (
     <Notice tone="info">
@@ -156,7 +158,7 @@ function Details({ run }: { run: ApiRun }) {
   ] as const;
   const choice = run.tasks_total > 1 && (
     <>
-      {run.state === "succeeded" && hasJobPage(run) && <RerunButton run={run} task={shown[0]?.task.name} />}
+      {run.state === "succeeded" && !isMark(run) && hasJobPage(run) && <RerunButton run={run} task={shown[0]?.task.name} />}
       <Choice label={t("Tasks")} value={view} options={views} onChange={(chosen) => navigate(withParams({ view: chosen }))} />
     </>
   );

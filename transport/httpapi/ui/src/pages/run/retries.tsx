@@ -12,8 +12,9 @@ import { t } from "../../i18n/i18n";
 import { navigate } from "../../router";
 import { runApi, runPage } from "../../urls";
 
-/** Opens the run that a retry has returned, if it is a new one. */
-const follow = (run: Run) => (next: Run) => next.id !== run.id && navigate(runPage(next.id));
+/** Opens the run that a retry has returned, if it is a new one. A confirmation is passed on. */
+const follow = (run: Run) => (next: Run | string) =>
+  typeof next === "string" ? next : next.id !== run.id && navigate(runPage(next.id));
 
 /**
  * Previews a retry. If it is refused only because of steps that never ran, the preview lists them and refers to the
