@@ -58,5 +58,8 @@ func (v *View) wasEndedByRestore(row *model.Fire, latest model.RunForTime) bool 
 	if run := v.Run(latest.RunID); run != nil {
 		return run.EndedAt == latest.EndedAt && run.Failure.Is(model.CauseRestored)
 	}
+	if losses := v.Settings().Losses; losses != nil && latest.Result == model.RunCancelled && latest.EndedAt == losses.RestoredAt {
+		return true
+	}
 	return row != nil && row.EndedAt == latest.EndedAt && row.Failure.Is(model.CauseRestored)
 }

@@ -55,8 +55,8 @@ func (a *Archive) Read(v *fsm.View, now model.Time) *Reader {
 	return r
 }
 
-// WithReplaced returns a reader that also shows the records of which memory has a version. After a restore, the archive's
-// version may be the later one.
+// WithReplaced returns a reader that shows every version of a record, even if memory has one. A restore brings back the earlier
+// state of a run, so the version that was stored last may not be the one that tells how the run has ended.
 func (r *Reader) WithReplaced() *Reader {
 	all := *r
 	all.showsReplaced = true

@@ -283,7 +283,7 @@ func (r *Reader) merge(streams []*stream, q *query, f *filter, yield func(*Entry
 	var previousID string
 	for len(streams) > 0 && streams[0].order >= q.orders.Low && !f.hidden {
 		e := &streams[0].Entry
-		repeated := e.order == previousOrder && e.RunID == previousID
+		repeated := e.order == previousOrder && e.RunID == previousID && !r.showsReplaced
 		if !repeated && q.matches(e) && f.allows(e) && !yield(e) {
 			return false
 		}

@@ -96,7 +96,8 @@ func (s *State) ArchivedSince(job model.JobKey, from model.Time, limit int) []*m
 // readReplacedRuns is readRuns for the runs that have ended between a backup and its restore, and not before from.
 func (p *pastState) readReplacedRuns(jobs []model.JobKey, from model.Time, limit int) []*model.Run {
 	losses := p.state.losses()
-	return p.readRuns(p.state.archived().WithReplaced(), jobs, model.Range{From: max(from, losses.RestoredFrom), To: losses.RestoredAt + 1}, nil, limit)
+	runs := p.readRuns(p.state.archived().WithReplaced(), jobs, model.Range{From: max(from, losses.RestoredFrom), To: losses.RestoredAt + 1}, nil, limit)
+	return slices.DeleteFunc(runs, func(r *model.Run) bool { return r.Failure.Is(model.CauseRestored) }) // that is its state in the backup
 }
 
 func requestsLeftUntil(j *catalog.Job) model.Time {

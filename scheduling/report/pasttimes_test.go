@@ -56,6 +56,42 @@ func TestTimesWhoseOutcomeARestoreHides(t *testing.T) {
 	}
 }
 
+// The run of a time is active in the backup, and succeeds before the restore. Its restored state then leaves memory.
+func TestASuccessAfterTheBackupOutlivesTheRestoredRun(t *testing.T) {
+	for _, isRequested := range []bool{false, true} {
+		w, job := newArchivingWorld(t, model.History{Runs: 1}), fsmtest.Key("a")
+		if isRequested {
+			w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: midnight - hour}}}}})
+			w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: fsm.First(w.Store.Read().Pending()).Ref(), Node: "n1", Incarnation: 1}}})
+		} else {
+			w.skip("a", "", 1)
+		}
+		active := fsm.AttemptReport{AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now}
+		w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{active}})
+		var backup bytes.Buffer
+		if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+			t.Fatal(err)
+		}
+		w.now += hour / 60
+		active.Kind, active.EndedAt, active.Outcome = fsm.ReportEnded, w.now, model.AttemptSucceeded
+		w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{active}})
+		w.now += hour / 60
+		w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+		w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+		for i := 0; i < 2*model.NewestRuns && w.Store.Read().Run(active.RunID) != nil; i++ {
+			w.run("a", model.AttemptSucceeded, 1)
+			w.prune("a")
+		}
+		if w.Store.Read().Run(active.RunID) != nil {
+			t.Fatal("the run is still in memory")
+		}
+		plan, err := w.state().ToMakeUp(MakeUpRequest{Range: model.Range{From: 1}})
+		if err != nil || len(plan.Listed) > 0 {
+			t.Errorf("with a request = %t, the heal lists %+v, %v", isRequested, plan.Listed, err)
+		}
+	}
+}
+
 // A job is paused in the backup. Before the restore, it is resumed, and a time before and a time after the backup fail.
 func TestFailuresThatARestoredPauseHides(t *testing.T) {
 	w, job := newArchivingWorld(t, model.History{}), fsmtest.Key("a")
