@@ -44,6 +44,9 @@ func subjectOf(v *View, command any) string {
 		for i, j := range cmd.Jobs {
 			names[i] = "job " + j.Job.String()
 		}
+		if cmd.Answer != nil && cmd.Answer.Done {
+			return few(names) + ": marked as done"
+		}
 		return few(names) + ": " + cmd.Trigger
 	case *PauseMany:
 		return cmd.subject()

@@ -43,6 +43,12 @@ func Covers(v *View, key model.JobKey, t model.Time, row *model.Fire, b *model.B
 	return covered && !v.IsAwaited(version.Spec())
 }
 
+// NextRunWouldCover reports whether a later run would have done the work of a time if its job had make_up = "next_run", and no
+// other job needed that time.
+func NextRunWouldCover(v *View, key model.JobKey, t model.Time, row *model.Fire, b *model.Backfill) bool {
+	return !AsksToRepeat(v, row, b) && v.nextRunCovers(v.LatestVersion(key), t, row, b)
+}
+
 // AsksToRepeat reports whether a request is for more than the repair of a time. row and b may be nil.
 func AsksToRepeat(v *View, row *model.Fire, b *model.Backfill) bool {
 	switch {

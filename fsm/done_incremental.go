@@ -172,10 +172,7 @@ func (v *View) hasLoadedPast(version *model.JobVersion, reader *model.Task, t mo
 // IsAwaited reports whether another job needs a success of a job for each of its times.
 func (v *View) IsAwaited(spec *model.JobSpec) bool {
 	key := spec.Key()
-	startsJob := func(n model.Notify) bool {
-		return n.Kind == model.NotifyJob && slices.Contains(n.On, model.EventSuccess)
-	}
-	if len(spec.SharedWith) > 0 || First(v.Followers(key)) != nil || slices.ContainsFunc(spec.Notify, startsJob) {
+	if len(spec.SharedWith) > 0 || StartsOtherJobs(v, spec) {
 		return true
 	}
 	waits := func(link model.Link) bool { return link.Kind == model.LinkWait && link.To == key }
@@ -185,6 +182,14 @@ func (v *View) IsAwaited(spec *model.JobSpec) bool {
 		}
 	}
 	return false
+}
+
+// StartsOtherJobs reports whether a success of a job starts a follower, or the job of a notify block.
+func StartsOtherJobs(v *View, spec *model.JobSpec) bool {
+	startsJob := func(n model.Notify) bool {
+		return n.Kind == model.NotifyJob && slices.Contains(n.On, model.EventSuccess)
+	}
+	return First(v.Followers(spec.Key())) != nil || slices.ContainsFunc(spec.Notify, startsJob)
 }
 
 // LastSuccessesFor returns the values that a run would get if it were created now for its time.

@@ -56,10 +56,11 @@ func (v *View) recoveryBy(stats *model.JobStats, t *model.Trouble, r *model.Run)
 
 // closesFailure reports whether a run ends a failure although it has skipped the tasks that had failed. That is the case
 // if it was for the failed time itself, or if it is a later time of the job: its schedule may not run these tasks again for
-// a long time, and the ledger keeps the failed time. A run of some tasks has not decided to skip the others.
+// a long time, and the ledger keeps the failed time. A run of some tasks has not decided to skip the others, unless it marks
+// its time as done.
 func closesFailure(t *model.Trouble, r *model.Run, failedFor model.Time) bool {
 	isLaterTime := r.FireTime() != 0 && !r.ByHand()
-	return r.Part == nil && (r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil))
+	return (r.Part == nil || r.MarksDone()) && (r.Recency() == failedFor || isLaterTime && (t.UndoneFrom != 0 || t.Parts != nil))
 }
 
 // repeatsPartialRun reports whether the partial run r can end the failure in t. This is the case if r repeats the

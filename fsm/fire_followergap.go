@@ -7,9 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Successes do not reach a follower while it is deleted or their job is not shared with it, and a restore drops those that
-// were waiting or came after the backup. Apply only notes such a gap. The leader finds the times in it, because their runs may be
-// in the archive.
+// Successes do not reach a follower while it is deleted or their job is not shared with it, or if they only mark a time as done.
+// A restore drops those that were waiting or came after the backup. Apply only notes such a gap. The leader finds the times in
+// it, because their runs may be in the archive.
 
 // extendGap adds a time, which may be 0, to the gap of a copy of an entry.
 func (f *Follow) extendGap(t model.Time) {

@@ -25,6 +25,8 @@ type QueuedSuccess struct {
 	Past bool       `codec:"p,omitempty"`
 	// Nodes is set if the run was limited to some nodes. It requires FeatureWaitingRuns.
 	Nodes *model.NodeSelection `codec:"no,omitempty"`
+	// Marked is set if the run has only marked its time as done. The followers may have done that time too, so it becomes a gap.
+	Marked bool `codec:"m,omitempty"`
 }
 
 // followersFrom yields the followers of a job, beginning with the given name.
@@ -38,7 +40,7 @@ func (v *View) followersFrom(upstream model.JobKey, first string) iter.Seq[*Foll
 // startFollowers passes a run's success to the followers of its job. It queues behind earlier successes of the job
 // that are still in the backlog, so that every follower gets them in order.
 func startFollowers(c *change, run *model.Run, at model.Time) {
-	success := &QueuedSuccess{RunID: run.ID, For: run.WorkTime(), Past: c.isForPastTime(run)}
+	success := &QueuedSuccess{RunID: run.ID, For: run.WorkTime(), Past: c.isForPastTime(run), Marked: run.MarksDone()}
 	if c.supports(model.FeatureWaitingRuns) {
 		success.Nodes = run.Selection.Chosen()
 	}
@@ -74,7 +76,7 @@ func passSuccess(c *change, item *BacklogItem, at model.Time) {
 		if job := c.Job(f.JobKey()); job != nil && job.CreateIndex > item.Index {
 			continue // applying a job starts no run
 		}
-		if model.IsForeign(f.Upstream) && c.UpstreamJob(f.Namespace, f.Upstream) == nil {
+		if item.Success.Marked || model.IsForeign(f.Upstream) && c.UpstreamJob(f.Namespace, f.Upstream) == nil {
 			noteGap(c, f, cmp.Or(c.Run(success.RunID), &model.Run{}).EndedAt, at)
 			c.chargeFollower(f)
 			continue

@@ -76,9 +76,9 @@ func (v *View) activeRequests(key model.JobKey) int {
 	return v.counted(tableRuns, backfillCount, rowkey.Job(key))
 }
 
-// needsPlan reports whether a queued time has earlier work, may be covered or loaded by a later run, or repeats a part.
+// needsPlan reports whether a queued time has earlier work, may be covered or loaded by a later run, or does not run all tasks.
 func (v *View) needsPlan(b *model.Backfill) bool {
-	if b.RepeatsPart() {
+	if b.RepeatsPart() || b.MarksDone() {
 		return true
 	}
 	version := v.LatestVersion(b.JobKey())

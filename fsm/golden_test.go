@@ -305,7 +305,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days", "For", "GapFrom", "GapUntil", "Nodes"},
 	reflect.TypeFor[Success]():            {"Nodes"},
-	reflect.TypeFor[QueuedSuccess]():      {"Nodes"},
+	reflect.TypeFor[QueuedSuccess]():      {"Nodes", "Marked"},
 
 	reflect.TypeFor[RetryRunWithOptions]():     {"MarkDone", "MarkUnstarted"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},

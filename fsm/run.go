@@ -212,7 +212,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		freeManual(c, r.JobKey(), r.ID, at)
 	}
 	afterRun(c, r.JobKey(), &r, at)
-	if r.DidRegularWork() {
+	if r.ReachesFollowers() {
 		startFollowers(c, &r, at)
 	}
 	withdrawRepeat(c, repeat, &r, at)

@@ -8,7 +8,8 @@ import (
 )
 
 // A run can be limited to a part of its graph. The other tasks keep their place, so that they order the chosen ones, and are
-// skipped when their turn comes. Such a run is admitted like a retry, because its first task may never reach a node.
+// skipped when their turn comes. Such a run is admitted like a retry, because its first task may never reach a node. A part
+// without tasks marks its time as done.
 
 // reasonOmitted explains why a task that is not part of its run was skipped, and why it may have no output.
 const reasonOmitted = "it is not part of this run"
@@ -36,6 +37,9 @@ func startPart(c *change, run *model.Run, part *PlannedPart, link func()) error 
 		return err
 	}
 	run.Part, run.Side, run.Opened = &part.RunPart, run.Side || part.Side, true
+	if run.MarksDone() {
+		run.Owed = nil
+	}
 	goAhead(c, run, armed, behind)
 	link()
 	spec := c.Spec(run)

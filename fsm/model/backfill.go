@@ -98,6 +98,9 @@ func (b *Backfill) RepeatsPart() bool {
 	return b.Again && b.Answer != nil && len(b.Answer.FromTasks) > 0
 }
 
+// MarksDone reports whether the time is queued to be marked as done.
+func (b *Backfill) MarksDone() bool { return b.Answer != nil && b.Answer.Done }
+
 // IsSide reports whether the time is queued for a side run.
 func (b *Backfill) IsSide() bool { return b.Given != nil && b.Given.Side }
 

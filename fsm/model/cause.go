@@ -39,7 +39,7 @@ const (
 	CauseNodeLate    = "node_late"   // the assigned node did not start it in time
 	CauseNoApp       = "no_app"      // the executor app that a task calls is not declared
 	CauseNoExecutor  = "no_executor" // no executor of that app is registered
-	CauseUnfollowed  = "unfollowed"  // the upstream job was not shared, or the follower was deleted
+	CauseUnfollowed  = "unfollowed"  // the upstream job was not shared or was marked as done, or the follower was deleted
 	CauseDelayed     = "delayed"     // the run was requested for a later time
 )
 

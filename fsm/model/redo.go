@@ -16,20 +16,22 @@ const (
 	MakeUpNextRun = "next_run"
 )
 
-// Answer is a person's decision to continue runs although rota has doubts about them.
+// Answer is a person's decision about work that rota has doubts about.
 type Answer struct {
 	// Keep keeps the work that has succeeded, and runs only the rest.
 	Keep bool `codec:"k,omitempty" json:"keep,omitempty"`
 	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. Other
 	// work that has succeeded is kept.
 	FromTasks []string `codec:"f,omitempty" json:"from_tasks,omitempty"`
+	// Done marks the times as done, and runs nothing. It cannot be combined with another answer.
+	Done bool `codec:"d,omitempty" json:"done,omitempty"`
 }
 
 // MaxFromTasks is the maximum number of tasks that an answer or a retry names with one option.
 const MaxFromTasks = 100
 
 // IsZero reports whether no answer was given.
-func (a Answer) IsZero() bool { return !a.Keep && len(a.FromTasks) == 0 }
+func (a Answer) IsZero() bool { return !a.Keep && !a.Done && len(a.FromTasks) == 0 }
 
 // CheckTasks refuses a name that is not one of the version's tasks.
 func (v *JobVersion) CheckTasks(names []string) error {
@@ -53,6 +55,8 @@ type LastSuccesses struct {
 const (
 	// DoubtOtherRun means that another run may have replaced the results that would be kept.
 	DoubtOtherRun = "other_run"
+	// DoubtUpstream means that a job which the run has followed or waited for may have replaced its results.
+	DoubtUpstream = "upstream"
 	// DoubtLoaded means that a later run has loaded the period of an incremental load.
 	DoubtLoaded = "loaded"
 	// DoubtCleanup means that a cleanup may have undone the work that would be kept.
@@ -92,20 +96,26 @@ const (
 	ChoiceKeep     = "keep"
 	ChoiceFromTask = "from_task"
 	ChoiceAgain    = "again"
-	// ChoiceMarkDone and ChoiceRetry are retries of one run.
+	ChoiceDone     = "done"
+	// ChoiceMarkDone, ChoiceRetry and ChoiceRebuild are retries of one run.
 	ChoiceMarkDone = "mark_done"
 	ChoiceRetry    = "retry"
+	ChoiceRebuild  = "rebuild"
 )
 
 // Choice is one possible answer to a question.
 type Choice struct {
-	// Answer is keep, from_task or again, which are options of the request. It can also be mark_done or retry, which are
-	// retries of the run in run_id.
+	// Answer is keep, from_task or again, which are options of the request, or done, which is an option of a heal. It can
+	// also be mark_done, retry or rebuild, which are retries of the run in run_id.
 	Answer string `json:"answer"`
-	// Tasks lists the tasks for from_task and mark_done.
+	// Tasks lists the tasks for from_task, mark_done and rebuild.
 	Tasks []string `json:"tasks,omitempty"`
-	// RunID is the ID of the run for mark_done and retry.
+	// RunID is the ID of the run for mark_done, retry and rebuild.
 	RunID string `json:"run_id,omitempty"`
+	// Range spans the times for done.
+	Range *Range `json:"range,omitempty"`
+	// Rebuild describes the side run that must succeed before the retry, for rebuild.
+	Rebuild *Rebuild `json:"rebuild,omitempty"`
 	// Text says what the answer does, and when it is wrong.
 	Text string `json:"text"`
 	// Command is the command that gives the answer.
@@ -114,10 +124,20 @@ type Choice struct {
 	MakeUp string `json:"make_up,omitempty"`
 }
 
+// Rebuild is a side run that writes the results of some tasks again, so that a retry can use them.
+type Rebuild struct {
+	// Job is the name of the job to run. It is in the namespace of the question.
+	Job string `json:"job"`
+	// Time is the run.time of the side run.
+	Time Time `json:"time"`
+	// Keep is the value of keep for the retry.
+	Keep bool `json:"keep,omitempty"`
+}
+
 // Question asks a person how to redo the work of one job.
 type Question struct {
 	JobKey
-	// Text says what the question is about.
+	// Text is the heading of the question.
 	Text string `json:"text"`
 	// Range spans the times to which the commands apply. It is omitted if the question is about one run.
 	Range *Range `json:"range,omitempty"`

@@ -282,6 +282,11 @@ type Run struct {
 // DidRegularWork reports whether the run has succeeded, and is neither a side run nor idle.
 func (r *Run) DidRegularWork() bool { return r.State == RunSucceeded && !r.Side && !r.Idle }
 
+// ReachesFollowers reports whether the run has given the followers of its job a time to run for.
+func (r *Run) ReachesFollowers() bool {
+	return r.DidRegularWork() || r.State == RunSucceeded && r.MarksDone()
+}
+
 // TakesNewVersions reports whether the leader would update the run after a change of its job. A retry keeps its version, and so
 // does a run of some tasks, which was planned for that version.
 func (r *Run) TakesNewVersions() bool {

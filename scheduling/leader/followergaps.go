@@ -61,10 +61,7 @@ func (l *Leader) commandsForGap(v *fsm.View, f *fsm.Follow) (commands []fsm.Reco
 	times, spent, unpaired := pairSuccesses(successes, len(upstreams), f)
 
 	cmd := fsm.RecordMissedTimes{Job: job.Key(), Version: job.Version, Upstream: f.Upstream, GapUntil: f.GapUntil}
-	cmd.Cause = &model.Cause{Kind: model.CauseUnfollowed, From: f.GapFrom, Until: f.GapUntil, Text: "the job was deleted when job " + f.Upstream + " succeeded"}
-	if f.GapFrom >= job.CreatedAt {
-		cmd.Cause.Text = "job " + f.Upstream + " was not shared with this namespace when it succeeded"
-	}
+	cmd.Cause = causeOfGap(job, f, successes)
 	for cmd.Times = range slices.Chunk(times, maxMissedTimes) {
 		commands = append(commands, cmd)
 	}
@@ -77,6 +74,21 @@ func (l *Leader) commandsForGap(v *fsm.View, f *fsm.Follow) (commands []fsm.Reco
 	unpaired = slices.DeleteFunc(unpaired, func(s fsm.Success) bool { return job.SkippedByRestore(s.At) || slices.Contains(noted, s.RunID) })
 	cmd.Unpaired = unpaired[max(0, len(unpaired)-maxMissedTimes):]
 	return append(commands, cmd)
+}
+
+// causeOfGap explains why the successes in the gap of a follower's entry have not started it.
+func causeOfGap(follower *model.Job, f *fsm.Follow, successes []upstreamSuccess) *model.Cause {
+	cause := &model.Cause{Kind: model.CauseUnfollowed, From: f.GapFrom, Until: f.GapUntil}
+	opensGap := func(s upstreamSuccess) bool { return s.marked && s.upstream == f.Upstream && s.Success.At == f.GapFrom }
+	switch {
+	case slices.ContainsFunc(successes, opensGap):
+		cause.Text = "job " + f.Upstream + " was marked as done, which starts no follower"
+	case f.GapFrom >= follower.CreatedAt:
+		cause.Text = "job " + f.Upstream + " was not shared with this namespace when it succeeded"
+	default:
+		cause.Text = "the job was deleted when job " + f.Upstream + " succeeded"
+	}
+	return cause
 }
 
 // notedRuns returns the IDs of the runs whose successes an entry has noted.
@@ -108,6 +120,8 @@ func pairingStart(v *fsm.View, spec *model.JobSpec, f *fsm.Follow) model.Time {
 type upstreamSuccess struct {
 	upstream string
 	fsm.MissedTime
+	// marked is set if the run has only marked its time as done.
+	marked bool
 }
 
 // successesSince returns the successes of a follower's upstream jobs from a time on, in the order in which they ended.
@@ -122,14 +136,14 @@ func (l *Leader) successesSince(v *fsm.View, follower *model.JobSpec, upstreams 
 			l.Logger.Warn("a follower has missed too many times to record them all; backfill its upstream job for the earlier ones", "job", follower.Key(), "limit", maxGapRuns)
 		}
 		for _, r := range slices.AppendSeq(runs, v.Runs(key)) {
-			if !r.DidRegularWork() || r.EndedAt < from {
+			if !r.ReachesFollowers() || r.EndedAt < from {
 				continue
 			}
 			s := fsm.Success{RunID: r.ID, For: r.WorkTime(), At: r.EndedAt}
 			if follower.AfterWhen == model.AfterSameDay {
 				s.Day = s.For.Time().In(zone).Format(time.DateOnly)
 			}
-			found = append(found, upstreamSuccess{name, fsm.MissedTime{Success: s, TimeOffset: r.TimeOffset, Moved: r.Moved}})
+			found = append(found, upstreamSuccess{name, fsm.MissedTime{Success: s, TimeOffset: r.TimeOffset, Moved: r.Moved}, r.MarksDone()})
 		}
 	}
 	slices.SortStableFunc(found, func(a, b upstreamSuccess) int { return cmp.Compare(a.Success.At, b.Success.At) })

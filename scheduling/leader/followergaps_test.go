@@ -59,6 +59,32 @@ func TestAFollowerGetsAnOutcomeForEachTimeOfAGap(t *testing.T) {
 	}
 }
 
+func TestATimeThatIsMarkedAsDoneIsMissedByItsFollower(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		l := w.leader()
+		defer w.lead(l.closeFollowerGaps, l.decideQueuedTimes)()
+		a, follower := specOf("a", model.Schedule{Cron: "0 1 1 6 *"}), specOf("follower")
+		follower.After = []string{"a"}
+		w.put(a, follower)
+		times := []fsm.BackfillTime{{Time: w.now().Add(-2 * model.Day)}, {Time: w.now().Add(-model.Day)}}
+		w.apply(model.OpQueueBackfills, fsm.QueueBackfills{
+			At: w.now(), Trigger: model.TriggerBackfill, Answer: &model.Answer{Done: true}, Jobs: []fsm.BackfillJob{{Job: a.Key(), Times: times}},
+		})
+		w.after(time.Minute)
+		v := w.store.Read()
+		for _, marked := range times {
+			row := v.Fire(follower.Key(), marked.Time)
+			if fsm.UndoneAs(v, row, nil) != model.UndoneMissed || !strings.Contains(row.Cause.Text, "marked as done") {
+				t.Errorf("the follower has the outcome %+v", row)
+			}
+		}
+		if run := fsm.First(v.Runs(follower.Key())); run != nil {
+			t.Errorf("the follower has the run %+v", run)
+		}
+	})
+}
+
 func TestAFollowerWaitsForItsPreviousDayAcrossDaylightSavingTime(t *testing.T) {
 	bubble(t, func(w *world) {
 		defer w.pipelines()()

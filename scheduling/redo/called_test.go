@@ -1,7 +1,6 @@
 package redo
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
@@ -83,7 +82,7 @@ func TestKeepIsNotOfferedForACalledRunThatCannotResume(t *testing.T) {
 	child.Tasks[1].Args = []string{"${tasks.extract.output}"} // the failed run has not collected that output
 	l.Put(l.now, child)
 	plan := l.planner().MakeUp(l.timeOf(failed), Request{})
-	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
+	q := l.ask(plan)
 	if summary(plan) != model.DoubtNoResume || q.Choices[0].Command != "--from-task call" {
 		t.Errorf("the plan is %s, and the question is %q", summary(plan), q.Lines())
 	}

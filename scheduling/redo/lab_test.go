@@ -108,7 +108,8 @@ func (l *lab) end(s *model.Shard, codes map[string]int) (name string) {
 }
 
 func (l *lab) timeOf(run *model.Run) Time {
-	return Time{Job: job, Due: fsm.BackfillTime{Time: run.For}, Requested: l.Store.Read().Backfill(job, run.For)}
+	v, key, at := l.Store.Read(), run.JobKey(), run.FireTime()
+	return Time{Job: key, Due: fsm.BackfillTime{Time: at}, Row: v.Fire(key, at), Requested: v.Backfill(key, at)}
 }
 
 // heal queues the times of some runs with an answer, and returns the shards that then ran.
@@ -121,6 +122,48 @@ func (l *lab) heal(answer model.Answer, codes map[string]int, runs ...*model.Run
 	}
 	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: l.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Answer: &answer, Jobs: []fsm.BackfillJob{request}})
 	return l.play(codes)
+}
+
+// ask returns the question for some plans. Its commands consist of their answers.
+func (l *lab) ask(plans ...*Plan) *model.Question {
+	return l.planner().AskAboutTimes(plans, func(_ model.Range, flags ...string) string { return strings.Join(flags, " ") })
+}
+
+// askAbout returns the question that a heal of some runs' times would ask, or nil.
+func (l *lab) askAbout(runs ...*model.Run) *model.Question {
+	var plans []*Plan
+	for _, run := range runs {
+		plans = append(plans, l.planner().MakeUp(l.timeOf(run), Request{}))
+	}
+	return l.ask(plans...)
+}
+
+// choiceOf returns the choice of a question that has the given answer, or nil.
+func choiceOf(q *model.Question, answer string) *model.Choice {
+	for i := 0; q != nil && i < len(q.Choices); i++ {
+		if q.Choices[i].Answer == answer {
+			return &q.Choices[i]
+		}
+	}
+	return nil
+}
+
+// rebuild does what the command of such a choice does, and returns the shards that ran.
+func (l *lab) rebuild(choice model.Choice) string {
+	l.t.Helper()
+	key := fsmtest.Key(choice.Rebuild.Job)
+	part, err := l.planner().SidePart(key, nil, choice.Rebuild.Time, Part{RunPart: model.RunPart{Tasks: choice.Tasks, Only: true}})
+	if err != nil {
+		l.t.Fatal(err)
+	}
+	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: "rebuild", Job: key, Time: choice.Rebuild.Time, Part: part})
+	ran := l.play(nil)
+	plan, err := l.planner().Run(l.Store.Read().Run(choice.RunID), Retry{Request: Request{Answer: model.Answer{Keep: choice.Rebuild.Keep}}})
+	if err != nil || len(plan.Doubts) > 0 {
+		l.t.Fatalf("after the side run, the plan is %+v, %v", plan, err)
+	}
+	l.Do(model.OpRetryRunWithOptions, plan.Resume)
+	return ran + " " + l.play(nil)
 }
 
 // summary describes a plan as the kinds of its doubts, or else as its action.

@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -15,8 +16,19 @@ import (
 // ErrNotDone means that a part cannot be repeated for a time, because other tasks of that time have not succeeded either.
 var ErrNotDone = errors.New("its other tasks have not succeeded")
 
-// PartOfTime plans to repeat some tasks and their dependents for a past time. The run counts for that time.
-func (p *Planner) PartOfTime(t Time, tasks []string) (*fsm.PlannedPart, error) {
+// Part is a request to run some tasks of a job.
+type Part struct {
+	model.RunPart
+	// Keep accepts that the results of the tasks before them may be gone or replaced.
+	Keep bool
+}
+
+func partOf(answer model.Answer) Part {
+	return Part{RunPart: model.RunPart{Tasks: answer.FromTasks}, Keep: answer.Keep}
+}
+
+// PartOfTime plans to repeat the tasks of an answer and their dependents for a past time. The run counts for that time.
+func (p *Planner) PartOfTime(t Time, answer model.Answer) (*fsm.PlannedPart, error) {
 	latest := fsm.LatestRun(t.Row, t.Requested)
 	source := p.View.Run(latest.RunID)
 	if t.OnlyArchived {
@@ -25,7 +37,7 @@ func (p *Planner) PartOfTime(t Time, tasks []string) (*fsm.PlannedPart, error) {
 	if source == nil && (latest.Result != model.RunSucceeded || latest.NoWork) {
 		return nil, notDone(t.Job)
 	}
-	return p.PartOfRun(t.Job, source, model.RunPart{Tasks: tasks})
+	return p.PartOfRun(t.Job, source, partOf(answer))
 }
 
 func notDone(key model.JobKey) error {
@@ -34,29 +46,38 @@ func notDone(key model.JobKey) error {
 
 // PartOfRun plans to repeat a part of the work of a run, with the job's current version. source is nil if that run has succeeded
 // and has left memory.
-func (p *Planner) PartOfRun(key model.JobKey, source *model.Run, part model.RunPart) (*fsm.PlannedPart, error) {
-	planned, err := p.part(key, source, part)
-	if err != nil || source == nil {
-		return planned, err
+func (p *Planner) PartOfRun(key model.JobKey, source *model.Run, part Part) (*fsm.PlannedPart, error) {
+	planned, err := p.part(key, source, part.RunPart)
+	if err == nil && source != nil {
+		planned.Side = source.Side
+		err = p.checkOtherTasks(source, part.RunPart)
 	}
-	planned.Side = source.Side
+	if err = cmp.Or(err, p.checkResults(key, source, part)); err != nil {
+		return nil, err
+	}
+	return planned, nil
+}
+
+// checkOtherTasks refuses a part that would count for the time of a run in which the other tasks have not succeeded.
+func (p *Planner) checkOtherTasks(source *model.Run, part model.RunPart) error {
+	key := source.JobKey()
 	spec := p.View.LatestVersion(key).Spec()
 	selected, before := part.Selected(spec)
 	for i := range spec.Tasks {
 		switch name, rt := spec.Tasks[i].Name, p.View.Task(source.ID, spec.Tasks[i].Name); {
 		case selected[name] || source.Side:
 		case rt == nil && before[name]:
-			return nil, inputError(key, name, "did not exist in run "+source.ID)
+			return inputError(key, name, "did not exist in run "+source.ID)
 		case rt != nil && rt.Omitted == "" && (rt.State.Failed() || slices.Contains(p.View.SkippedOwed(source), name)):
-			return nil, notDone(key)
+			return notDone(key)
 		}
 	}
-	return planned, nil
+	return nil
 }
 
 // SidePart plans a side run of some tasks. The others are represented by the job's last success with the given params. If runTime
 // is not 0, that success must be for it.
-func (p *Planner) SidePart(key model.JobKey, params map[string]string, runTime model.Time, part model.RunPart) (*fsm.PlannedPart, error) {
+func (p *Planner) SidePart(key model.JobKey, params map[string]string, runTime model.Time, part Part) (*fsm.PlannedPart, error) {
 	var source *model.Run
 	for _, r := range p.startedRuns(key) {
 		isWhole := r.State == model.RunSucceeded && !r.Idle && r.Selection == nil && (r.Part == nil || !r.Side)
@@ -64,11 +85,12 @@ func (p *Planner) SidePart(key model.JobKey, params map[string]string, runTime m
 			source = r
 		}
 	}
-	planned, err := p.part(key, source, part)
-	if err == nil {
-		planned.Side = true
+	planned, err := p.part(key, source, part.RunPart)
+	if err = cmp.Or(err, p.checkResults(key, source, part)); err != nil {
+		return nil, err
 	}
-	return planned, err
+	planned.Side = true
+	return planned, nil
 }
 
 // part refuses a part whose inputs are gone, and otherwise returns its plan. source may be nil.
@@ -148,6 +170,17 @@ func checkInputs(key model.JobKey, t *model.Task, selected map[string]bool, plan
 
 func inputError(key model.JobKey, task, why string) error {
 	return model.Reason("part_lacks_input").Errorf("%w: that part of job %s cannot run alone, because task %s %s: choose task %[3]s too", model.ErrConflict, key, task, why)
+}
+
+// resultsError refuses a part that may need the results of a task. isStorable is set if the job's make_up can accept that risk.
+func resultsError(key model.JobKey, why, task string, isStorable bool) error {
+	var stored string
+	if isStorable {
+		stored = `, or set make_up = "keep" in the job`
+	}
+	return model.Reason("part_needs_keep").Errorf("%w: that part of job %s may lack its inputs, because %s: "+
+		"if the chosen tasks read a result that is gone or replaced, such as a file, choose task %s too; otherwise add --keep%s",
+		model.ErrConflict, key, why, task, stored)
 }
 
 // DescribePart lists the tasks that a part would run.

@@ -29,13 +29,13 @@ func (l *lab) repeatFrom(name string, codes map[string]int, runs ...*model.Run) 
 		request.Times = append(request.Times, fsm.BackfillTime{Time: run.For})
 	}
 	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
-		At: l.now, Trigger: model.TriggerBackfill, Again: true, Anew: true, Answer: &model.Answer{FromTasks: []string{name}}, Jobs: []fsm.BackfillJob{request},
+		At: l.now, Trigger: model.TriggerBackfill, Again: true, Anew: true, Answer: &model.Answer{FromTasks: []string{name}, Keep: true}, Jobs: []fsm.BackfillJob{request},
 	})
 	return l.play(codes)
 }
 
 func (l *lab) startSide(part model.RunPart) (id string, err error) {
-	planned, err := l.planner().SidePart(job, nil, 0, part)
+	planned, err := l.planner().SidePart(job, nil, 0, Part{RunPart: part})
 	if err == nil {
 		id = fmt.Sprint("side", int64(l.now))
 		l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: id, Job: job, Part: planned})
@@ -79,7 +79,7 @@ func TestAFailedPartIsResumedAndNeverReplacedByTheWholeJob(t *testing.T) {
 func TestAPartDoesNotFinishATimeWhoseOtherTasksHaveFailed(t *testing.T) {
 	l := newLab(t, models()...)
 	night := l.night(map[string]int{"customers": 1})
-	if _, err := l.planner().PartOfTime(l.timeOf(night), []string{"orders"}); !errors.Is(err, ErrNotDone) {
+	if _, err := l.planner().PartOfTime(l.timeOf(night), model.Answer{FromTasks: []string{"orders"}}); !errors.Is(err, ErrNotDone) {
 		t.Errorf("the plan returns %v", err)
 	}
 	if ran := l.repeatFrom("orders", nil, night); ran != "" {
@@ -168,7 +168,7 @@ func TestABackfillLimitsTheLastSuccessOfItsRun(t *testing.T) {
 
 // repeatPart returns the command with which a retry repeats a part of a successful run.
 func (l *lab) repeatPart(run *model.Run, name string) fsm.StartRun {
-	planned, err := l.planner().PartOfRun(job, run, model.RunPart{Tasks: []string{name}})
+	planned, err := l.planner().PartOfRun(job, run, Part{RunPart: model.RunPart{Tasks: []string{name}}})
 	if err != nil {
 		l.t.Fatal(err)
 	}

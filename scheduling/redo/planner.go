@@ -19,7 +19,7 @@ type Planner struct {
 	started map[model.JobKey][]*model.Run
 }
 
-// Request holds what a person has decided, and what the caller knows beyond the state in memory.
+// Request holds the options of a request, and the facts that only its caller can look up.
 type Request struct {
 	model.Answer
 	// Again asks for a new run, whatever it repeats.
@@ -39,6 +39,8 @@ type Plan struct {
 	Notes []model.Doubt
 	// Covered is set if a later run has done the work, so that nothing is left to do.
 	Covered bool
+	// MarksDone is set if the time is marked as done, so that nothing runs.
+	MarksDone bool
 	// Resume continues the run that has done a part of the work. It is nil if the work gets a new run.
 	Resume *fsm.RetryRunWithOptions
 	// Basis is set if the plan holds only while no other run of the job takes place.
@@ -48,10 +50,12 @@ type Plan struct {
 	// done a part of it.
 	run     *model.Run
 	hasWork bool
-	// mayBeCovered is set for a time that nobody has asked to repeat.
-	mayBeCovered bool
+	// time is the time that the work is for. It is nil for the retry of a run that counts for none.
+	time *Time
 	// mayBeDone lists the tasks that a person could mark as done in order to remove a doubt.
 	mayBeDone []string
+	// rebuild is set if a side run could write the results that are in doubt again.
+	rebuild *rebuild
 	// with returns the plan for another answer, or nil if that answer would be refused.
 	with func(model.Answer, bool) *Plan
 }
@@ -86,11 +90,12 @@ var (
 // answerRules has a row for each kind of doubt that anything but --again answers.
 var answerRules = map[string]answerRule{
 	model.DoubtOtherRun:    {true, anyMakeUp},
+	model.DoubtUpstream:    {true, anyMakeUp},
 	model.DoubtLoaded:      {true, []string{model.MakeUpKeep, model.MakeUpAgain}},
 	model.DoubtCleanup:     {true, startsOver},
 	model.DoubtOutdated:    {true, startsOver},
 	model.DoubtRepeats:     {true, startsOver},
-	model.DoubtFailedAgain: {true, anyMakeUp},
+	model.DoubtFailedAgain: {true, startsOver},
 	model.DoubtNoResume:    {false, startsOver},
 	model.DoubtParamGone:   {true, nil},
 	model.DoubtUnknown:     {true, nil},
@@ -119,6 +124,17 @@ func (plan *Plan) settle(answer model.Answer, makeUp string) {
 // isAnsweredByNewRun reports whether the job's make_up asks for a new run in place of a settled plan to resume.
 func (plan *Plan) isAnsweredByNewRun(answer model.Answer, makeUp string) bool {
 	return answer.IsZero() && slices.Contains(startsOver, makeUp) && slices.ContainsFunc(plan.Doubts, answeredBy(makeUp))
+}
+
+// orNewRun returns the plan for the new run that the job's make_up asks for. If that run raises doubts of its own, a person must
+// choose between both plans, so it returns the plan to resume with the doubts of both.
+func (plan *Plan) orNewRun(anew *Plan) *Plan {
+	if len(anew.Doubts) == 0 || plan.Resume == nil {
+		return anew
+	}
+	// The plan to resume already has a doubt about each load that another run has passed.
+	plan.Doubts = append(plan.Doubts, anew.Without(model.DoubtLoaded)...)
+	return plan
 }
 
 func (p *Planner) text(format string, args ...any) string {

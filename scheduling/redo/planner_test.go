@@ -49,7 +49,7 @@ var incidents = map[string]struct {
 	"only loads":           {[]model.Task{reader("load")}, laterNight, "covered, covered, covered, covered, loaded"},
 	"a load and a report":  {[]model.Task{reader("load"), task("report", "load")}, laterNight, "loaded, new, new, covered, loaded"},
 	"a report after a load": {
-		[]model.Task{reader("extract"), task("load", "extract")}, func(l *lab) { l.night(loadFails) }, "other_run, resume, new, loaded, other_run",
+		[]model.Task{reader("extract"), task("load", "extract")}, func(l *lab) { l.night(loadFails) }, "other_run, resume, new, other_run, other_run",
 	},
 	"a run that has left memory": {pipeline(), func(l *lab) {
 		l.change(func(s *model.JobSpec) { s.History = model.History{Runs: 1, Age: model.Day, Outcomes: 400 * model.Day} })
@@ -103,7 +103,7 @@ func TestEveryOfferedAnswerFinishesTheTime(t *testing.T) {
 		if len(plan.Doubts) == 0 {
 			continue
 		}
-		q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
+		q := l.ask(plan)
 		if len(q.Choices) == 0 || q.Choices[0].Answer != model.ChoiceKeep && !plan.Has(model.DoubtNoResume) {
 			t.Errorf("%s: the question is %q", name, q.Lines())
 		}
@@ -114,11 +114,13 @@ func TestEveryOfferedAnswerFinishesTheTime(t *testing.T) {
 				times := []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: failed.For}}}}
 				l.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: l.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Anew: true, Jobs: times})
 				l.play(nil)
+			case model.ChoiceRebuild:
+				l.rebuild(choice)
 			case model.ChoiceMarkDone:
 				l.Do(model.OpRetryRunWithOptions, (&Retry{MarkDone: choice.Tasks}).Command(l.Store.Read(), failed, l.now))
 				l.play(nil)
 			default:
-				l.heal(model.Answer{Keep: choice.Answer == model.ChoiceKeep, FromTasks: choice.Tasks}, nil, failed)
+				l.heal(model.Answer{Keep: choice.Answer == model.ChoiceKeep, Done: choice.Answer == model.ChoiceDone, FromTasks: choice.Tasks}, nil, failed)
 			}
 			if b := l.Store.Read().Backfill(job, failed.For); b.Result != model.RunSucceeded {
 				t.Errorf("%s: after %q, the time is %s", name, choice.Command, b.Result)
@@ -137,6 +139,15 @@ func TestAnAnswerDecidesWhatRuns(t *testing.T) {
 		if ran := l.heal(answer, nil, first, second); ran != want {
 			t.Errorf("with %+v, the heal runs %q, want %q", answer, ran, want)
 		}
+	}
+}
+
+func TestAnAnswerRepeatsTheWorkAfterATaskThatWasSkipped(t *testing.T) {
+	l := newLab(t, task("check"), with(task("extract", "check"), func(t *model.Task) { t.RunIf = model.RunIfSuccessOrSkipped }), task("load", "extract"))
+	failed := l.night(map[string]int{"check": skipCode, "load": 1})
+	l.night(nil)
+	if ran := l.heal(model.Answer{FromTasks: []string{"check"}}, nil, failed); ran != "extract load" {
+		t.Errorf("the heal runs %q", ran)
 	}
 }
 
@@ -179,13 +190,18 @@ func TestARunOfAnotherOverlapGroupIsNoDoubt(t *testing.T) {
 }
 
 func TestAResumeThatFailsAgainOffersTheOtherAnswersFirst(t *testing.T) {
-	l := newLab(t, pipeline()...)
-	failed := l.night(loadFails)
-	l.heal(model.Answer{}, loadFails, failed)
-	plan := l.planner().MakeUp(l.timeOf(failed), Request{})
-	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
-	if summary(plan) != model.DoubtFailedAgain || q.Choices[0].Command != "--from-task extract" || q.Choices[1].Command != "--again" {
-		t.Errorf("the question is %q", q.Lines())
+	for _, makeUp := range []string{"", model.MakeUpKeep} {
+		l := newLab(t, pipeline()...)
+		l.change(func(s *model.JobSpec) { s.MakeUp = makeUp })
+		failed := l.night(loadFails)
+		l.heal(model.Answer{}, loadFails, failed)
+		plan := l.planner().MakeUp(l.timeOf(failed), Request{})
+		if summary(plan) != model.DoubtFailedAgain {
+			t.Fatalf("with make_up %q, the plan is %s", makeUp, summary(plan))
+		}
+		if q := l.ask(plan); q.Choices[0].Command != "--from-task extract" || q.Choices[1].Command != "--again" {
+			t.Errorf("the question is %q", q.Lines())
+		}
 	}
 }
 
@@ -296,7 +312,7 @@ func TestARunThatLacksAResultCanBeHealedFromItsTask(t *testing.T) {
 	failed := l.night(loadFails)
 	l.change(func(s *model.JobSpec) { s.Tasks[2].Args = []string{"${tasks.extract.output}"} })
 	plan := l.planner().MakeUp(l.timeOf(failed), Request{})
-	q := l.planner().AskAboutTimes([]*Plan{plan}, model.Range{}, func(flags ...string) string { return strings.Join(flags, " ") })
+	q := l.ask(plan)
 	if summary(plan) != model.DoubtNoResume || q.Choices[0].Command != "--from-task extract" {
 		t.Errorf("the question is %q", q.Lines())
 	}
@@ -304,7 +320,7 @@ func TestARunThatLacksAResultCanBeHealedFromItsTask(t *testing.T) {
 
 func TestALoadThatPassesOnAFileIsNeitherLostNorRepeatedUnasked(t *testing.T) {
 	for _, c := range []struct{ value, makeUp, want string }{
-		{"task_last_success", model.MakeUpNextRun, model.DoubtLoaded}, // the later run has continued after the lost data
+		{"task_last_success", model.MakeUpNextRun, model.DoubtOtherRun}, // the later run has continued after the lost data
 		{"last_success", model.MakeUpNextRun, "covered"},
 		{"last_success", "", model.DoubtLoaded},
 	} {
@@ -325,7 +341,7 @@ func TestAQuestionSaysThatItsTimesMayNeedDifferentAnswers(t *testing.T) {
 		runs := []*model.Run{l.night(loadFails), l.night(map[string]int{second: 1})}
 		l.night(nil)
 		plans := []*Plan{l.planner().MakeUp(l.timeOf(runs[0]), Request{}), l.planner().MakeUp(l.timeOf(runs[1]), Request{})}
-		q := l.planner().AskAboutTimes(plans, model.Range{}, func(...string) string { return "" })
+		q := l.ask(plans...)
 		if got := strings.Contains(strings.Join(q.Advice, ""), "narrow --from"); got != want {
 			t.Errorf("after a failure of %s, the advice is %q", second, q.Advice)
 		}

@@ -1,8 +1,10 @@
 package redo
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -14,12 +16,17 @@ const maxTried = 20
 
 // questioner writes the question for the plans of one job.
 type questioner struct {
-	p     *Planner
-	plans []*Plan
-	q     *model.Question
+	p *Planner
+	// plans have doubts. selected also has the other plans that an answer would apply to.
+	plans, selected []*Plan
+	q               *model.Question
 	// command returns the command that gives an answer with the given flags. againFlag is the flag for a new run.
 	command   func(flags ...string) string
 	againFlag string
+	// doneCommand returns the command that marks the selected times of a range as done.
+	doneCommand func(model.Range) string
+	// updates is set if a retry of a single run continues with the job's current version.
+	updates bool
 }
 
 // AskAboutRun returns the question for the doubts and the notes of a plan from [Planner.Run], or nil if it has neither.
@@ -29,39 +36,55 @@ func (p *Planner) AskAboutRun(plan *Plan) *model.Question {
 	}
 	asked := *plan
 	asked.Doubts = slices.Concat(plan.Doubts, plan.Notes)
-	retry := plan.Resume
-	if retry == nil {
-		retry = &fsm.RetryRunWithOptions{}
-	}
-	a := questioner{p: p, plans: []*Plan{&asked}, againFlag: "--latest", command: func(flags ...string) string {
+	retry := cmp.Or(plan.Resume, &fsm.RetryRunWithOptions{})
+	a := questioner{p: p, plans: []*Plan{&asked}, selected: []*Plan{&asked}, againFlag: "--latest", updates: retry.Version != 0}
+	a.command = func(flags ...string) string {
 		if flags[0] == "--latest" {
 			return retryCommand(plan.run.ID, false, flags)
 		}
 		if retry.MarkUnstarted {
 			flags = append([]string{"--mark-unstarted"}, flags...)
 		}
-		return retryCommand(plan.run.ID, retry.Version != 0, append(flagForEach("--mark-done", retry.MarkDone), flags...))
-	}}
+		return retryCommand(plan.run.ID, a.updates, append(flagForEach("--mark-done", retry.MarkDone), flags...))
+	}
+	a.doneCommand = func(span model.Range) string {
+		return input.ShellWords("rota", "heal", plan.Job.String(), "--undone", "--from", span.From.Seconds(), "--to", span.To.Seconds(), "--mark-done", "--yes")
+	}
 	return a.ask(p.text("Run %s of job %s needs your decision:", plan.run.ID, plan.Job))
 }
 
-// AskAboutTimes returns the question for the plans of a job's times that have doubts. span covers all selected times of the
-// job, because one answer applies to all of them. command returns the command that selects them, with further flags.
-func (p *Planner) AskAboutTimes(plans []*Plan, span model.Range, command func(flags ...string) string) *model.Question {
-	a := questioner{p: p, plans: plans, command: command, againFlag: "--again"}
+// AskAboutTimes returns the question for the times of a job that a request has selected, or nil if none has doubts. The plans must
+// be in the order of their times. command returns the command that selects the times of a range, with further flags.
+func (p *Planner) AskAboutTimes(selected []*Plan, command func(span model.Range, flags ...string) string) *model.Question {
+	plans := slices.DeleteFunc(slices.Clone(selected), func(plan *Plan) bool { return len(plan.Doubts) == 0 })
+	if len(plans) == 0 {
+		return nil
+	}
+	span := spanOf(selected) // one answer applies to all of them
+	a := questioner{
+		p: p, plans: plans, selected: selected, againFlag: "--again", updates: true,
+		command:     func(flags ...string) string { return command(*span, flags...) },
+		doneCommand: func(span model.Range) string { return command(span, "--mark-done") },
+	}
 	text := p.text("Job %s needs your decision for %d times:", plans[0].Job, len(plans))
 	if len(plans) == 1 {
 		text = p.text("Job %s needs your decision for 1 time:", plans[0].Job)
 	}
 	q := a.ask(text)
-	q.Range = &span
-	if slices.ContainsFunc(plans, func(plan *Plan) bool { return plan.failedTask() != plans[0].failedTask() }) {
-		q.Advice = append(q.Advice, p.text("These times have not failed in the same task, so they may need different answers. To answer for some of them, narrow --from and --to."))
+	q.Range = span
+	mayDiffer := func(plan *Plan) bool {
+		return plan.failedTask() != plans[0].failedTask() || plan.Has(model.DoubtUnknown)
 	}
-	if spec := p.View.LatestVersion(q.JobKey).Spec(); spec.MakeUp == "" && a.has(model.DoubtOtherRun, model.DoubtLoaded) && plans[0].mayBeCovered && !p.View.IsAwaited(spec) {
-		q.Advice = append(q.Advice, p.text(`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`))
+	if len(plans) > 1 && slices.ContainsFunc(plans, mayDiffer) {
+		q.Advice = append(q.Advice, p.text("These times may need different answers. To answer for some of them, narrow --from and --to."))
 	}
 	return q
+}
+
+// spanOf returns the range from the time of the first plan to that of the last.
+func spanOf(plans []*Plan) *model.Range {
+	first, last := plans[0].time.Due.Time, plans[len(plans)-1].time.Due.Time
+	return &model.Range{From: first.WholeSeconds(), To: last.WholeSeconds().Add(model.Duration(time.Second))}
 }
 
 // failedTask returns the task in which the plan's run has failed, or "" if none is known.
@@ -82,9 +105,9 @@ func (a *questioner) ask(text string) *model.Question {
 			}
 		}
 	}
-	offers := []func(){a.offerKeep, a.offerFromTask, a.offerAgain, a.offerRetry}
+	offers := []func(){a.offerKeep, a.offerFromTask, a.offerAgain, a.offerRebuild, a.offerRetry, a.offerDone}
 	if a.has(model.DoubtFailedAgain) {
-		offers = []func(){a.offerFromTask, a.offerAgain, a.offerKeep, a.offerRetry}
+		offers = []func(){a.offerFromTask, a.offerAgain, a.offerKeep, a.offerRetry, a.offerDone}
 	}
 	for _, offer := range offers {
 		offer()
@@ -139,6 +162,9 @@ func (a *questioner) offerKeep() {
 	}
 	if a.has(model.DoubtOtherRun, model.DoubtCleanup, model.DoubtFailedAgain) || slices.ContainsFunc(a.q.Doubts, isAboutResult) {
 		risks = append(risks, p.text("the rest needs a result that is gone or outdated, such as a file at a fixed path"))
+	}
+	if a.has(model.DoubtUpstream) {
+		risks = append(risks, p.text("it reads a result that the other job has replaced, such as a file at a fixed path"))
 	}
 	if a.has(model.DoubtParamGone) {
 		risks = append(risks, p.text("the work must not be done without that param"))
@@ -216,7 +242,76 @@ func (a *questioner) offerRetry() {
 	}
 }
 
-func (a *questioner) add(c model.Choice) { a.q.Choices = append(a.q.Choices, c) }
+// offerRebuild offers to rebuild the results for the first time that allows it.
+func (a *questioner) offerRebuild() {
+	for _, plan := range a.plans[:min(len(a.plans), maxTried)] {
+		update := a.updates && plan.run != nil && a.p.View.Job(plan.Job).Version != plan.run.Version
+		if choice := a.p.rebuildFor(plan, update); choice != nil {
+			a.add(*choice)
+			return
+		}
+	}
+}
+
+// offerDone offers to mark times as done if a restore hides their outcome, or if a later run may have done their work. It names
+// the first consecutive ones, so that the command marks no other time.
+func (a *questioner) offerDone() {
+	p, choice := a.p, model.Choice{Answer: model.ChoiceDone}
+	spec := p.View.LatestVersion(a.q.JobKey).Spec()
+	isUnknown := func(plan *Plan) bool { return plan.time != nil && plan.Has(model.DoubtUnknown) }
+	mayBeCovered := func(plan *Plan) bool {
+		t := plan.time
+		return t != nil && !plan.Has(model.DoubtParams) && fsm.NextRunWouldCover(p.View, t.Job, t.Due.Time, t.Row, t.Requested.Counted())
+	}
+	var plans []*Plan
+	unless := p.text("all of that work has been done")
+	if a.has(model.DoubtUnknown) {
+		plans = firstSequence(a.selected, isUnknown)
+	} else if a.has(model.DoubtOtherRun, model.DoubtLoaded, model.DoubtUpstream) && spec.MakeUp == "" {
+		plans, unless = firstSequence(a.selected, mayBeCovered), p.text("a later run has done all of that work, as a sync does")
+		if !p.View.IsAwaited(spec) {
+			choice.MakeUp = model.MakeUpNextRun
+		}
+	}
+	if len(plans) == 0 || !p.View.Settings().Supports(model.FeaturePlannedRedo) {
+		return
+	}
+	choice.Range = spanOf(plans)
+	choice.Command = a.doneCommand(*choice.Range)
+	choice.Text = p.text("Mark %s as done, and run nothing. This is wrong unless %s.", choice.Range.From.Seconds(), unless)
+	if len(plans) > 1 {
+		last := plans[len(plans)-1].time.Due.Time
+		choice.Text = p.text("Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.", len(plans), choice.Range.From.Seconds(), last.Seconds(), unless)
+	}
+	if fsm.First(p.View.Followers(a.q.JobKey)) != nil {
+		choice.Text += p.text(" No follower starts. A further heal lists the times that followers lack.")
+	}
+	a.add(choice)
+}
+
+// firstSequence returns the first consecutive plans that match.
+func firstSequence(plans []*Plan, matches func(*Plan) bool) []*Plan {
+	start := slices.IndexFunc(plans, matches)
+	if start < 0 {
+		return nil
+	}
+	plans = plans[start:]
+	if end := slices.IndexFunc(plans, func(plan *Plan) bool { return !matches(plan) }); end >= 0 {
+		return plans[:end]
+	}
+	return plans
+}
+
+func (a *questioner) add(c model.Choice) {
+	startsWork := c.Answer != model.ChoiceDone
+	if startsWork && a.has(model.DoubtUnknown) && fsm.StartsOtherJobs(a.p.View, a.p.View.LatestVersion(a.q.JobKey).Spec()) {
+		c.Text += a.p.text(" It also starts the jobs that follow this one, which may have done their work too.")
+	}
+	if (c.Answer == model.ChoiceFromTask || c.Answer == model.ChoiceAgain) && a.has(model.DoubtUpstream) {
+		c.Text += a.p.text(" It is also wrong if the other job has replaced a result that this one reads.")
+	}
+	a.q.Choices = append(a.q.Choices, c)
+}
 
 // RetryFor returns the retry with which a person can settle the doubts of a plan in another way than by an answer, or nil.
 // That is a retry that keeps the run's params, or one that marks tasks as done.

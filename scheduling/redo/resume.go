@@ -57,6 +57,7 @@ func (p *Planner) resume(run *model.Run, r Retry) (*Plan, error) {
 	s.doubtDefaults()
 	p.doubtGoneParams(s.plan, version.Spec())
 	p.doubtLoads(s.plan, run, version, s.runs)
+	p.doubtUpstreams(s.plan, run, version)
 	p.doubtLateSuccess(s.plan, s.runs)
 	p.doubtChosenNodes(s.plan, s.runs)
 	if !slices.ContainsFunc(p.View.SkippedOwed(run), func(name string) bool { return slices.Contains(r.MarkDone, name) }) {
@@ -81,33 +82,10 @@ func (s *resumption) keepsResult(t *model.Task) bool {
 	case rt == nil || onlyWaits(t):
 		return false
 	case s.steps[t.Name].Action == model.RetryKeeps:
-		return rt.State == model.TaskSucceeded
+		return rt.State == model.TaskSucceeded || rt.Omitted == model.TaskSucceeded
 	default:
 		return s.steps[t.Name].Action == model.RetryContinues && s.p.View.TaskHasDoneWork(s.run, rt)
 	}
-}
-
-// keptAncestors returns the tasks whose results are kept, and that come before work that remains. nearest has those of them
-// that no other one follows. tasks must be in order.
-func (s *resumption) keptAncestors(tasks []*model.Task) (kept []*model.Task, nearest []string) {
-	beforeWork, beforeKept := map[string]bool{}, map[string]bool{}
-	for _, t := range slices.Backward(tasks) {
-		isKept := beforeWork[t.Name] && s.keepsResult(t)
-		if isKept {
-			kept = append(kept, t)
-		}
-		if isKept && !beforeKept[t.Name] {
-			nearest = append(nearest, t.Name)
-		}
-		remains := s.runs(t.Name) && !onlyWaits(t) && t.RunIf != model.RunIfAnyFailed
-		for _, name := range t.DependsOn {
-			beforeWork[name] = beforeWork[name] || beforeWork[t.Name] || remains
-			beforeKept[name] = beforeKept[name] || beforeKept[t.Name] || isKept
-		}
-	}
-	slices.Reverse(kept)
-	slices.Reverse(nearest)
-	return kept, nearest
 }
 
 // doubtKeptResults adds the doubts about the results that the remaining work may need.
@@ -118,15 +96,14 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 			s.plan.doubt(model.DoubtOutdated, p.text("task %s has changed since it succeeded", t.Name), t.Name)
 		}
 	}
-	kept, nearest := s.keptAncestors(tasks)
+	kept, nearest := keptAncestors(tasks, s.keepsResult, s.runs)
 	if len(kept) == 0 {
 		return
 	}
 	var since model.Time
-	names := make([]string, len(kept))
-	for i, t := range kept {
+	for _, t := range kept {
 		rt := s.rows[t.Name]
-		if names[i] = t.Name; rt.State == model.TaskSucceeded {
+		if rt.State == model.TaskSucceeded || rt.Omitted != "" {
 			since = model.Earliest(since, rt.EndedAt)
 		} else {
 			since = model.Earliest(since, rt.StartedAt)
@@ -138,9 +115,15 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 			s.doubtKeptCall(t)
 		}
 	}
+	names := namesOf(kept)
 	listed := model.Few(names, maxNamedTasks)
-	if text := s.otherRunSince(since, listed); text != "" {
+	text := p.otherRunSince(s.run, since, names)
+	if text == "" && s.Preceded {
+		text = p.text("the run for an earlier time goes first, and may replace the results of task %s", listed)
+	}
+	if text != "" {
 		s.plan.doubt(model.DoubtOtherRun, text, nearest...)
+		s.planRebuild(tasks, kept)
 	} else {
 		s.plan.Basis = p.basisOf(s.run)
 	}
@@ -178,41 +161,6 @@ func (s *resumption) doubtKeptCall(call *model.Task) {
 	}
 }
 
-// otherRunSince describes the run that may have replaced the results of the listed tasks, which are as old as since. It
-// returns "" if it is certain that there is none.
-func (s *resumption) otherRunSince(since model.Time, listed string) string {
-	p, key := s.p, s.run.JobKey()
-	for _, other := range p.startedRuns(key) {
-		// The order of the log also holds if the clock was set back.
-		isLater := !other.State.Ended() || other.EndedAt > since || other.CreateIndex > s.run.ModifyIndex
-		if isLater && other.ID != s.run.ID && other.OverlapGroup.Conflicts(s.run.OverlapGroup) {
-			return p.text("run %s has run since, and may have replaced the results of task %s", other.ID, listed)
-		}
-	}
-	removed := slices.ContainsFunc(cmp.Or(p.View.Stats(key), &model.JobStats{}).Removed, func(r model.RemovedRuns) bool { return r.Until > since })
-	if losses := p.View.Settings().Losses; removed || losses != nil && losses.RestoredAt > since {
-		return p.text("other runs may have run since, and replaced the results of task %s", listed)
-	}
-	if s.Preceded {
-		return p.text("the run for an earlier time goes first, and may replace the results of task %s", listed)
-	}
-	return ""
-}
-
-// startedRuns returns the runs of a job that have started, newest first.
-func (p *Planner) startedRuns(key model.JobKey) []*model.Run {
-	runs, known := p.started[key]
-	if known {
-		return runs
-	}
-	runs = slices.DeleteFunc(slices.Collect(p.View.RunsBack(key)), func(r *model.Run) bool { return r.StartedAt == 0 })
-	if p.started == nil {
-		p.started = map[model.JobKey][]*model.Run{}
-	}
-	p.started[key] = runs
-	return runs
-}
-
 // hasFailedAgain reports whether the run's last retry has failed like the try before it, and the job has not changed since.
 func (s *resumption) hasFailedAgain() bool {
 	if s.run.Retries == 0 || s.run.State != model.RunFailed || s.p.View.Job(s.run.JobKey()).Version != s.run.Version {
@@ -238,8 +186,7 @@ func (s *resumption) doubtCleanups(tasks []*model.Task) {
 			isReopened = isReopened || s.steps[name].Action != model.RetryKeeps
 		}
 		rt := s.rows[t.Name]
-		handlesFailure := t.RunIfStopped || !t.StopsAtFailure()
-		if kept := keptBefore[t.Name]; kept != "" && handlesFailure && isReopened && rt != nil && rt.StartedAt != 0 {
+		if kept := keptBefore[t.Name]; kept != "" && mayCleanUp(t) && isReopened && rt != nil && rt.StartedAt != 0 {
 			s.plan.doubt(model.DoubtCleanup, s.p.text("task %s has run after the failure, and may have undone the work of task %s", t.Name, kept), kept)
 			s.repeatable[t.Name] = true // one doubt is enough
 		} else if kept == "" && s.keepsResult(t) && s.p.View.TaskHasDoneWork(s.run, rt) {

@@ -35,6 +35,9 @@ func (p *Planner) Run(run *model.Run, r Retry) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if t := run.FireTime(); t != 0 && !run.Side {
+		plan.time = &Time{Job: plan.Job, Due: fsm.BackfillTime{Time: t}, Row: p.View.Fire(plan.Job, t), Requested: p.View.Backfill(plan.Job, t)}
+	}
 	plan.with = func(answer model.Answer, again bool) *Plan {
 		other := r
 		other.Answer, other.Again = answer, again
@@ -75,13 +78,18 @@ func (p *Planner) retry(run *model.Run, r Retry) (*Plan, error) {
 	p.doubtUnknown(anew, r.Unknown)
 	p.doubtGoneParams(anew, current.Spec())
 	anew.settle(r.Answer, makeUp)
-	return anew, nil
+	return plan.orNewRun(anew), nil
 }
 
-// repeat plans a new run in place of the given one. It returns nil if that run has no work of its own to repeat.
+// repeat plans a new run in place of the given one. It returns nil if such a run would lack its inputs.
 func (p *Planner) repeat(run *model.Run, current *model.JobVersion) *Plan {
 	if run.Workspace != nil && run.Workspace.Shared {
 		return nil
+	}
+	if run.Part != nil {
+		if _, err := p.PartOfRun(run.JobKey(), run, Part{RunPart: *run.Part}); err != nil {
+			return nil
+		}
 	}
 	plan := &Plan{Job: run.JobKey(), run: run, hasWork: true}
 	if t := run.FireTime(); t != 0 && run.Part == nil {

@@ -24,23 +24,25 @@ type Time struct {
 // MakeUp plans the work that a time lacks, as heal does. It resumes the run that has done a part of that work with the job's
 // current version, and otherwise starts a new run. The job must exist.
 func (p *Planner) MakeUp(t Time, r Request) *Plan {
-	plan := withOthers(r, func(r Request) *Plan { return p.makeUp(t, r) })
-	plan.mayBeCovered = !fsm.AsksToRepeat(p.View, t.Row, t.Requested)
-	return plan
+	return planTime(t, r, func(r Request) *Plan { return p.makeUp(t, r) })
 }
 
 // NewRun plans a run of every task for a time, as "rota run --time" and backfill do. params are the given parameters.
 func (p *Planner) NewRun(t Time, params map[string]string, r Request) *Plan {
-	return withOthers(r, func(r Request) *Plan {
+	return planTime(t, r, func(r Request) *Plan {
 		plan := p.newRun(t, params, r)
 		plan.settle(r.Answer, p.View.LatestVersion(t.Job).Spec().MakeUp)
 		return plan
 	})
 }
 
-// withOthers returns the plan for a request, and lets it find the plans for other answers.
-func withOthers(r Request, planFor func(Request) *Plan) *Plan {
+// planTime returns the plan for a request about a time, and lets it find the plans for other answers.
+func planTime(t Time, r Request, planFor func(Request) *Plan) *Plan {
+	if r.Done {
+		return &Plan{Job: t.Job, MarksDone: true}
+	}
 	plan := planFor(r)
+	plan.time = &t
 	plan.with = func(answer model.Answer, again bool) *Plan {
 		r.Answer, r.Again = answer, again
 		return planFor(r)
@@ -50,7 +52,7 @@ func withOthers(r Request, planFor func(Request) *Plan) *Plan {
 
 func (p *Planner) makeUp(t Time, r Request) *Plan {
 	makeUp, latest := p.View.LatestVersion(t.Job).Spec().MakeUp, fsm.LatestRun(t.Row, t.Requested)
-	id := p.View.RunWithWork(t.Row, t.Requested)
+	id, resumed := p.View.RunWithWork(t.Row, t.Requested), &Plan{}
 	switch b := t.Requested; {
 	case t.Row.HadParams() || b != nil && b.HadParams && b.RunID == cmp.Or(latest.RunID, b.RunID):
 		plan := &Plan{Job: t.Job, run: p.View.Run(cmp.Or(latest.RunID, b.Run().RunID))}
@@ -60,17 +62,17 @@ func (p *Planner) makeUp(t Time, r Request) *Plan {
 	case fsm.Covers(p.View, t.Job, t.Due.Time, t.Row, b.Counted()):
 		return &Plan{Job: t.Job, Covered: true}
 	case id != "":
-		plan := p.resumeTime(t, id, r)
-		if plan.Resume != nil {
-			plan.settle(r.Answer, makeUp)
+		resumed = p.resumeTime(t, id, r)
+		if resumed.Resume != nil {
+			resumed.settle(r.Answer, makeUp)
 		}
-		if !plan.isAnsweredByNewRun(r.Answer, makeUp) {
-			return plan
+		if !resumed.isAnsweredByNewRun(r.Answer, makeUp) {
+			return resumed
 		}
 	}
 	plan := p.newRun(t, nil, r)
 	plan.settle(r.Answer, makeUp)
-	return plan
+	return resumed.orNewRun(plan)
 }
 
 // resumeTime plans to resume the run that has done a part of a time's work.
@@ -83,11 +85,7 @@ func (p *Planner) resumeTime(t Time, id string, r Request) *Plan {
 	case run == nil:
 		blocked.doubt(model.DoubtNoResume, p.text("run %s has left memory, and a part of it may have succeeded", id))
 	default:
-		// One answer applies to many runs. A task that has done no work in this one runs anyway, or has no reason to.
-		r.FromTasks = slices.DeleteFunc(slices.Clone(r.FromTasks), func(name string) bool {
-			rt := p.View.Task(id, name)
-			return rt == nil || rt.Done == 0 && rt.MarkedDone == nil && !p.View.TaskHasDoneWork(run, rt)
-		})
+		r.FromTasks = p.tasksToRepeat(run, r.FromTasks)
 		plan, err := p.resume(run, Retry{Request: r, Update: true})
 		if err = cmp.Or(err, p.checkUnattended(run)); err == nil {
 			return plan
@@ -100,6 +98,23 @@ func (p *Planner) resumeTime(t Time, id string, r Request) *Plan {
 	}
 	p.doubtUnknown(blocked, r.Unknown)
 	return blocked
+}
+
+// tasksToRepeat adapts the tasks of an answer to one of the runs to which it applies. A task that has done no work in that run
+// runs anyway, or has no reason to, so the tasks after it that have done work take its place.
+func (p *Planner) tasksToRepeat(run *model.Run, from []string) []string {
+	if len(from) == 0 {
+		return nil
+	}
+	spec, isAfter, named := p.View.LatestVersion(run.JobKey()).Spec(), map[string]bool{}, map[string]bool{}
+	for _, t := range model.InOrder(spec) {
+		isNamed := slices.Contains(from, t.Name)
+		isAfter[t.Name] = isNamed || slices.ContainsFunc(t.DependsOn, func(name string) bool { return isAfter[name] })
+		if rt := p.View.Task(run.ID, t.Name); rt != nil && isAfter[t.Name] {
+			named[t.Name] = rt.Done > 0 || rt.MarkedDone != nil || p.View.TaskHasDoneWork(run, rt) || isNamed && rt.Omitted != ""
+		}
+	}
+	return firstTasks(spec, named)
 }
 
 // checkUnattended returns why a run may not move to its job's current version without a check of the caller's rights, or nil.
@@ -133,7 +148,11 @@ func (p *Planner) newRun(t Time, params map[string]string, r Request) *Plan {
 	}
 	p.doubtDoneWork(plan, t, latest)
 	p.doubtUnknown(plan, r.Unknown)
+	if plan.run == nil && latest.RunID != "" {
+		p.doubtUpstreams(plan, followerRunOf(t, current), current)
+	}
 	if plan.run != nil {
+		p.doubtUpstreams(plan, plan.run, current)
 		p.doubtSkipped(plan)
 		p.doubtLateSuccess(plan, nil)
 		p.doubtChosenNodes(plan, nil)
@@ -180,6 +199,10 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 		Row: cmp.Or(p.View.Fire(key, b.Time), p.View.Fire(key, b.Row)), Requested: b,
 	}
 	cmd := &fsm.DecideQueuedTime{At: p.Now, Job: key, Time: b.Time, Version: p.View.Job(key).Version, Latest: fsm.LatestRun(p.View.Fire(key, b.Time), b)}
+	if b.MarksDone() {
+		cmd.Part = &fsm.PlannedPart{}
+		return cmd
+	}
 	if b.RepeatsPart() {
 		cmd.Part = p.queuedPart(t, b)
 		cmd.Drop = cmd.Part == nil
@@ -187,7 +210,7 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 	}
 	plan := p.makeUp(t, Request{Answer: *cmp.Or(b.Answer, &model.Answer{})})
 	if b.Answer == nil && b.Resumes { // the request is from before there were questions, and its preview has promised a resume
-		plan.Doubts = plan.Without(model.DoubtOtherRun, model.DoubtFailedAgain)
+		plan.Doubts = plan.Without(model.DoubtOtherRun, model.DoubtUpstream, model.DoubtFailedAgain)
 		if !isIncremental(p.View.LatestVersion(key)) {
 			plan.Basis = nil
 		}
@@ -201,9 +224,9 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 // queuedPart returns the part for a queued time, or nil if it can no longer run alone.
 func (p *Planner) queuedPart(t Time, b *model.Backfill) *fsm.PlannedPart {
 	if fsm.LatestRun(t.Row, b).RunID == "" { // the request has found its success in the archive
-		part, _ := p.PartOfRun(t.Job, nil, model.RunPart{Tasks: b.Answer.FromTasks})
+		part, _ := p.PartOfRun(t.Job, nil, partOf(*b.Answer))
 		return part
 	}
-	part, _ := p.PartOfTime(t, b.Answer.FromTasks) // the preview of a new request gives the reason
+	part, _ := p.PartOfTime(t, *b.Answer) // the preview of a new request gives the reason
 	return part
 }

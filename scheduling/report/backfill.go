@@ -157,7 +157,7 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	}
 	p := &makeUpPlanner{
 		pastState: &pastState{state: s, memory: s, knowsRestore: map[model.JobKey]bool{}}, MakeUpRequest: req, verb: "backfill",
-		redo: s.redoPlanner(), plan: pastTimesByJob{key: job}, found: map[model.JobKey][]undoneTime{},
+		redo: s.RedoPlanner(), plan: pastTimesByJob{key: job}, found: map[model.JobKey][]undoneTime{},
 	}
 	job.Times = slices.DeleteFunc(job.Times, func(t fsm.BackfillTime) bool {
 		row, b := cmp.Or(s.Fire(key, t.Time), s.Fire(key, t.Row)), s.Backfill(key, t.Time)

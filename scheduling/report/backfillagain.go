@@ -19,11 +19,11 @@ import (
 // the inputs of those tasks are gone for any time.
 func (s *State) keepTimesOfPart(job *PastTimes, req MakeUpRequest) error {
 	past := s.withPastTimes(catalog.FireQuery{Jobs: req.Jobs, Range: req.Range}, maxTimes)
-	planner, kept := past.memory.redoPlanner(), job.Times[:0]
+	planner, kept := past.memory.RedoPlanner(), job.Times[:0]
 	var part *fsm.PlannedPart
 	for _, t := range job.Times {
 		found := undoneTime{BackfillTime: t, job: job.JobKey, row: past.state.Fire(job.JobKey, t.Time), request: past.state.Backfill(job.JobKey, t.Time)}
-		planned, err := planner.PartOfTime(redo.Time{Job: job.JobKey, Row: found.row, Requested: found.request, OnlyArchived: past.isArchived(found.request)}, req.Answer.FromTasks)
+		planned, err := planner.PartOfTime(redo.Time{Job: job.JobKey, Row: found.row, Requested: found.request, OnlyArchived: past.isArchived(found.request)}, req.Answer)
 		switch {
 		case errors.Is(err, redo.ErrNotDone):
 			job.LeftOut++

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -65,11 +64,12 @@ func (s *State) planner(req MakeUpRequest, class func(model.Class) bool, verb st
 		pastState: s.withPastTimes(q, maxTimes), MakeUpRequest: req, verb: verb, flags: flags, query: q,
 		plan: pastTimesByJob{}, found: map[model.JobKey][]undoneTime{},
 	}
-	p.redo = p.state.redoPlanner()
+	p.redo = p.state.RedoPlanner()
 	return p
 }
 
-func (s *State) redoPlanner() *redo.Planner {
+// RedoPlanner returns a planner for the state, which writes in its language.
+func (s *State) RedoPlanner() *redo.Planner {
 	return &redo.Planner{View: s.View, Now: s.Now, Text: s.text}
 }
 
@@ -123,7 +123,7 @@ func (p *makeUpPlanner) planJob(key model.JobKey) {
 	// A time that several rows share belongs to the newest, as in the account.
 	slices.SortFunc(times, func(a, b undoneTime) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(b.Row, a.Row)) })
 	times = slices.CompactFunc(times, func(a, b undoneTime) bool { return a.Time == b.Time })
-	var doubted []*redo.Plan
+	var plans []*redo.Plan
 	var schedules *pastSchedules
 	if current := p.state.LatestVersion(key); current != nil && current.Spec().HasScheduleParams() {
 		schedules = newPastSchedules(current)
@@ -133,18 +133,22 @@ func (p *makeUpPlanner) planJob(key model.JobKey) {
 			job.Times = append(job.Times, t.BackfillTime)
 			continue
 		}
-		switch t.plan = p.planTime(&t, schedules, len(job.Times) > 0); {
+		t.plan = p.planTime(&t, schedules, len(job.Times) > 0)
+		plans = append(plans, t.plan)
+		switch {
 		case t.plan.Covered:
 			job.Covered++
 		case len(t.plan.Doubts) > 0:
-			job.LeftOut, doubted, p.leftOut = job.LeftOut+1, append(doubted, t.plan), append(p.leftOut, t)
+			job.LeftOut, p.leftOut = job.LeftOut+1, append(p.leftOut, t)
 		default:
 			job.Times, p.taken = append(job.Times, t.BackfillTime), append(p.taken, t)
 		}
 	}
-	if len(doubted) > 0 && len(p.result.Questions) < api.MaxUndoneTimes {
-		span := model.Range{From: times[0].Time.WholeSeconds(), To: times[len(times)-1].Time.WholeSeconds().Add(model.Duration(time.Second))}
-		p.result.Questions = append(p.result.Questions, p.redo.AskAboutTimes(doubted, span, func(flags ...string) string { return p.command(key, span, flags) }))
+	if len(p.result.Questions) == api.MaxUndoneTimes {
+		return
+	}
+	if q := p.redo.AskAboutTimes(plans, func(span model.Range, flags ...string) string { return p.command(key, span, flags) }); q != nil {
+		p.result.Questions = append(p.result.Questions, q)
 	}
 }
 
@@ -182,7 +186,8 @@ func (p *makeUpPlanner) command(key model.JobKey, span model.Range, answer []str
 
 func (p *makeUpPlanner) describe(t undoneTime) api.UndoneTime {
 	u := p.state.describeUndone(t)
-	if u.Resumes = t.plan.Resume != nil; len(t.plan.Doubts) == 0 {
+	u.Resumes, u.MarksDone = t.plan.Resume != nil, t.plan.MarksDone
+	if len(t.plan.Doubts) == 0 {
 		return u
 	}
 	u.Resumes, u.LeftOut, u.NeedsParams = false, t.plan.Doubts[0].Text, t.plan.Has(model.DoubtParams)

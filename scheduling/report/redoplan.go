@@ -25,7 +25,7 @@ type PlannedRetry struct {
 // PlanRedo plans the retry of a run.
 func (s *State) PlanRedo(run *model.Run, retry redo.Retry) (PlannedRetry, error) {
 	retry.Unknown = s.whyRunIsUnknown(run)
-	planner := s.redoPlanner()
+	planner := s.RedoPlanner()
 	plan, err := planner.Run(run, retry)
 	if err != nil {
 		return PlannedRetry{}, err
@@ -68,7 +68,7 @@ func (s *State) CheckRunForTime(cmd *fsm.StartRun) error {
 	past, t := s.pastTime(cmd.Job, *cmd.For)
 	t.Schedules = cmd.Schedules
 	request := redo.Request{Unknown: past.whyUnknown(t)}
-	plan := past.state.redoPlanner().NewRun(redo.Time{Job: t.job, Due: t.BackfillTime, Row: t.row, Requested: t.request}, cmd.Params, request)
+	plan := past.state.RedoPlanner().NewRun(redo.Time{Job: t.job, Due: t.BackfillTime, Row: t.row, Requested: t.request}, cmd.Params, request)
 	// A request for a new run answers the doubt about a skipped task.
 	doubts := plan.Without(model.DoubtSkipped)
 	if len(doubts) == 0 {

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,7 +22,11 @@ func (w *world) why(job, at, want string) {
 	if at != "" {
 		why, err = s.WhyAt(j, at, time.UTC)
 	}
-	if got := strings.Join(why.Lines, " "); err != nil || len(why.Lines) > maxLines || !regexp.MustCompile(want).MatchString(got) {
+	lines := slices.IndexFunc(why.Lines, func(line string) bool { return strings.Contains(line, "needs your decision") }) // a question is never cut
+	if lines < 0 {
+		lines = len(why.Lines)
+	}
+	if got := strings.Join(why.Lines, " "); err != nil || lines > maxLines || !regexp.MustCompile(want).MatchString(got) {
 		w.t.Errorf("why %s %s: %s, %v; want %s", job, at, got, err, want)
 	}
 }

@@ -243,6 +243,8 @@ func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation)
 func (e *explanation) failure(r *model.Run) {
 	s := e.state.Culprit(r)
 	switch {
+	case r.Idle && r.MarksDone():
+		e.line("A person has marked its time as done, so it has run nothing and starts no follower")
 	case r.Idle:
 		e.line("All its tasks were skipped, so it starts no follower and does not show that a failure is fixed")
 	case r.State == model.RunSucceeded && r.Side && r.Part != nil:

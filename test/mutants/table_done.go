@@ -47,7 +47,7 @@ var doneMutants = []mutant{
 	{
 		name: "resume-after-later-run", promise: "a success means that the work was done.",
 		breaks: "a heal keeps a result that a later run has replaced",
-		edits:  []edit{{"scheduling/redo/resume.go", "if isLater && other.ID", "if isLater && false && other.ID"}},
+		edits:  []edit{{"scheduling/redo/kept.go", "if isLater && other.ID", "if isLater && false && other.ID"}},
 		test:   "TestAnAnswerDecidesWhatRuns", in: "./scheduling/redo",
 	},
 	{

@@ -36,11 +36,12 @@ const (
 //rota:norace
 func TestAdviceDoesAllWorkOnce(t *testing.T) {
 	var mu sync.Mutex
-	questions, impossible := map[string]map[int]int{}, 0
+	questions, answers, impossible := map[string]map[int]int{}, map[string]int{}, 0
 	t.Cleanup(func() {
 		for _, makeUp := range slices.Sorted(maps.Keys(questions)) {
 			t.Logf("jobs with make_up %q, by their number of questions: %v", makeUp, questions[makeUp])
 		}
+		t.Logf("answers that were given: %v", answers)
 		t.Logf("times that no truthful answer could finish: %d", impossible)
 	})
 	runSeeds(t, number(t, "ROTA_SIM_SEEDS", sized(14, 100)), func(t *testing.T, seed uint64) {
@@ -51,6 +52,9 @@ func TestAdviceDoesAllWorkOnce(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			impossible += left
+			for kind, count := range in.answered {
+				answers[kind] += count
+			}
 			for f, asked := range in.asked {
 				if questions[f.makeUp] == nil {
 					questions[f.makeUp] = map[int]int{}
@@ -74,15 +78,17 @@ type incident struct {
 	excused map[flowTime]bool
 	// reminders has the commands with which the operator will ask about such times.
 	reminders []string
-	// backup is the path of the backup, and backedUp the number of deeds before it.
+	// backup is the path of the backup, and backedUp the number of executions before it.
 	backup   string
 	backedUp int
 
 	// asked has the distinct sets of times about which the operator was asked.
 	asked map[*flow]map[string]bool
+	// answered counts the answers of each kind.
+	answered map[string]int
 	// hopeless has the times for which this round has found no truthful answer.
 	hopeless map[flowTime]bool
-	// alertsRead and judged count the messages that the operator has read, and the deeds that were judged.
+	// alertsRead and judged count the messages that the operator has read, and the executions that were judged.
 	alertsRead, judged int
 	story              []storyLine
 }
@@ -97,7 +103,7 @@ func newIncident(t *testing.T, seed uint64) *incident {
 	rng := rand.New(rand.NewPCG(seed, 2))
 	in := &incident{
 		world: newWorld(seed, generateFlows(rng)), rng: rng, backup: filepath.Join(t.TempDir(), "backup"),
-		paused: map[*flow]bool{}, excused: map[flowTime]bool{}, asked: map[*flow]map[string]bool{},
+		paused: map[*flow]bool{}, excused: map[flowTime]bool{}, asked: map[*flow]map[string]bool{}, answered: map[string]int{},
 	}
 	in.Cluster = NewCluster(t, Options{Nodes: 1, Stretch: 15, Work: in.perform})
 	in.Wait("the format", time.Hour, func() bool { return in.settings().Format == model.Format })
@@ -119,7 +125,7 @@ func (in *incident) suffer() {
 		in.nextPeriod()
 		if period == backupAt && restoreAt < troubledPeriods {
 			in.must("backup", "save", in.backup)
-			in.backedUp = len(in.deeds)
+			in.backedUp = len(in.executions)
 		}
 		if period == restoreAt {
 			in.restore()
@@ -211,11 +217,11 @@ func (in *incident) setPaused(f *flow, paused bool) {
 // restore restores the backup, and repeats the changes that were made since.
 func (in *incident) restore() {
 	in.must("backup", "restore", in.backup, "--force")
-	for _, d := range in.deeds[in.backedUp:] {
+	for _, d := range in.executions[in.backedUp:] {
 		d.forgotten = true
 	}
 	in.restoredAt = time.Now()
-	maps.DeleteFunc(in.places, func(_ string, d *deed) bool { return d.step.result == inWorkspace })
+	maps.DeleteFunc(in.places, func(_ string, d *execution) bool { return d.step.result == inWorkspace })
 	for _, b := range in.bugs {
 		b.fixedAt = time.Time{}
 	}
@@ -244,7 +250,7 @@ func (in *incident) recover() int {
 	}
 	for round := 1; in.attend(); round++ {
 		if round > adviceRounds {
-			in.failf(in.deeds[len(in.deeds)-1].flow, "after %d rounds, the advice still starts work", adviceRounds)
+			in.failf(in.executions[len(in.executions)-1].flow, "after %d rounds, the advice still starts work", adviceRounds)
 		}
 		in.judgeTimes()
 		in.notef(nil, "round %d has ended", round)
@@ -294,16 +300,16 @@ func (in *incident) passDueTime() {
 
 // settle waits until no more processes start, and then records and judges the new ones.
 func (in *incident) settle() {
-	for count := -1; count != len(in.deeds); {
-		count = len(in.deeds)
-		in.Run(3 * deedTakes)
+	for count := -1; count != len(in.executions); {
+		count = len(in.executions)
+		in.Run(3 * executionTakes)
 	}
-	fresh := in.deeds[in.judged:]
+	fresh := in.executions[in.judged:]
 	for _, f := range in.flows {
-		in.noteDeeds(f, fresh)
+		in.noteExecutions(f, fresh)
 	}
-	for ; in.judged < len(in.deeds); in.judged++ {
-		in.judgeDeed(in.deeds[in.judged], in.deeds[:in.judged])
+	for ; in.judged < len(in.executions); in.judged++ {
+		in.judgeExecution(in.executions[in.judged], in.executions[:in.judged])
 	}
 }
 
@@ -331,10 +337,10 @@ func (in *incident) notef(f *flow, format string, args ...any) {
 	in.story = append(in.story, storyLine{f, clock(time.Now()) + " " + model.Clip(fmt.Sprintf(format, args...), maxStoryLine)})
 }
 
-// noteDeeds adds one line to the story for each run of a flow.
-func (in *incident) noteDeeds(f *flow, deeds []*deed) {
-	var previous *deed
-	for _, d := range deeds {
+// noteExecutions adds one line to the story for each run of a flow.
+func (in *incident) noteExecutions(f *flow, executions []*execution) {
+	var previous *execution
+	for _, d := range executions {
 		if d.flow != f {
 			continue
 		}

@@ -32,12 +32,12 @@ func (in *incident) undone() map[flowTime]bool {
 	return undone
 }
 
-// judgeDeed requires that a success has used the data of its time and no fixed bug, and has repeated nothing that must happen once.
-func (in *incident) judgeDeed(d *deed, earlier []*deed) {
+// judgeExecution requires that a success has used the data of its time and no fixed bug, and has repeated nothing that must happen once.
+func (in *incident) judgeExecution(d *execution, earlier []*execution) {
 	if d.bug != nil && !d.bug.fixedAt.IsZero() && startOfRun(d, earlier).After(d.bug.fixedAt) {
 		in.failf(d.flow, "the run for %s has started with %s, which had been fixed at %s", clock(d.time), d.bug.name, clock(d.bug.fixedAt))
 	}
-	if d.outcome == deedSucceeded && d.misread != "" {
+	if d.outcome == executionSucceeded && d.misread != "" {
 		in.failf(d.flow, "task %s for %s has succeeded with %s", d.part(), clock(d.time), d.misread)
 	}
 	for _, e := range earlier {
@@ -53,8 +53,8 @@ func (in *incident) judgeDeed(d *deed, earlier []*deed) {
 	}
 }
 
-// startOfRun returns when the run of a deed has started. A called run and its caller count as one.
-func startOfRun(d *deed, earlier []*deed) time.Time {
+// startOfRun returns when the run of an execution has started. A called run and its caller count as one.
+func startOfRun(d *execution, earlier []*execution) time.Time {
 	for _, e := range earlier {
 		if e.run == d.run || e.flow == d.flow && e.job != d.job && e.time.Equal(d.time) {
 			return e.began
@@ -84,7 +84,7 @@ func (in *incident) judgeTimes() (open []flowTime) {
 // isDue reports whether a flow should have done the work of a time by now.
 func (in *incident) isDue(f *flow, at time.Time, undone map[flowTime]bool) bool {
 	switch up := f.upstream; {
-	case len(in.deedsFor(f, at)) > 0:
+	case len(in.executionsFor(f, at)) > 0:
 		return true
 	case up == nil:
 		return !in.excused[flowTime{f, at}]
@@ -111,18 +111,18 @@ func (in *incident) judgeRecoveries() {
 			continue
 		}
 		at := e.At.Time()
-		for _, failed := range in.deeds {
+		for _, failed := range in.executions {
 			isResolved := failed.job == e.Job && failed.began.Before(at) && failed.began.After(previous[e.Job])
-			if e.Closed || !isResolved || failed.outcome != deedFailed || failed.dry || failed.forgotten {
+			if e.Closed || !isResolved || failed.outcome != executionFailed || failed.dry || failed.forgotten {
 				continue
 			}
 			// The times of a called job belong to its caller, whose alert names them.
 			needsEffect := e.Undone == nil && !failed.step.isCalled
-			repairs := func(d *deed) bool {
-				isLater := d.outcome == deedSucceeded && !d.dry && d.time.After(failed.time)
+			repairs := func(d *execution) bool {
+				isLater := d.outcome == executionSucceeded && !d.dry && d.time.After(failed.time)
 				return d.step == failed.step && d.item == failed.item && d.began.Before(message.At) && (d.covers(failed.time) || isLater && !needsEffect)
 			}
-			if !slices.ContainsFunc(in.deeds, repairs) {
+			if !slices.ContainsFunc(in.executions, repairs) {
 				in.failf(failed.flow, "job %s was called recovered at %s, but task %s has not had its effect for %s: %s",
 					e.Job, clock(at), failed.part(), clock(failed.time), message.Body)
 			}

@@ -53,9 +53,9 @@ func (in *incident) attend() bool {
 		if id, ok := strings.CutPrefix(command, "retry "); ok && in.freshest().Read().Run(id) == nil {
 			continue // the run has left memory since its alert
 		}
-		before := len(in.deeds)
+		before := len(in.executions)
 		in.follow(strings.Fields(command), 0)
-		started += len(in.deeds) - before
+		started += len(in.executions) - before
 	}
 	return started > 0
 }
@@ -130,18 +130,21 @@ func (in *incident) decide(q question, depth int) bool {
 	if len(q.commands) == 0 {
 		in.failf(q.flow, "a question has no answers")
 	}
-	times := in.timesOf(q)
+	times := in.timesOf(q.flow, q.commands[0])
 	if len(times) == 0 { // an earlier answer has done the work
 		return true
 	}
 	in.asked[q.flow][fmt.Sprint(times)] = true
 	for _, args := range in.candidates(q, times) {
-		concerned := times
-		if args[0] == "retry" {
-			concerned = []time.Time{in.timeOfRun(args[1])}
+		rebuild, command := splitRebuild(args)
+		// The world has no files that pass between jobs, and does not follow a side run that fails.
+		if rebuild != nil && (rebuild[1] != q.flow.name || !in.repaired) {
+			continue
 		}
-		if len(concerned) == len(times) && in.isTruthful(q.flow, concerned, answerIn(args)) {
-			in.follow(args, depth+1)
+		if slices.Equal(in.timesOf(q.flow, command), times) && in.isTruthful(q.flow, times, answerIn(args)) {
+			in.rebuild(rebuild)
+			in.answered[answerIn(args).kind()]++
+			in.follow(command, depth+1)
 			return true
 		}
 	}
@@ -163,9 +166,9 @@ func (in *incident) decide(q question, depth int) bool {
 	return true
 }
 
-// candidates returns the offered commands, followed by the one that names the tasks whose results are really lost.
+// candidates returns the offered commands, followed by one that repeats exactly the tasks whose results are lost.
 func (in *incident) candidates(q question, times []time.Time) [][]string {
-	i := slices.IndexFunc(q.commands, func(args []string) bool { a := answerIn(args); return !a.again && a.marked == nil })
+	i := slices.IndexFunc(q.commands, func(args []string) bool { return slices.Contains([]string{"keep", "from"}, answerIn(args).kind()) })
 	lost := in.leastRepetition(q.flow, times).from
 	if i < 0 || lost == nil {
 		return q.commands
@@ -182,9 +185,29 @@ func (in *incident) candidates(q question, times []time.Time) [][]string {
 	return append(q.commands, own)
 }
 
-// timesOf returns the times to which the answer to a question applies.
-func (in *incident) timesOf(q question) []time.Time {
-	args := q.commands[0]
+// splitRebuild separates the side run of an answer, if it has one, from the command that follows.
+func splitRebuild(args []string) (rebuild, command []string) {
+	if i := slices.Index(args, "&&"); i >= 0 {
+		return args[:i], args[i+2:]
+	}
+	return nil, args
+}
+
+// rebuild runs the side run of an answer. args may be nil.
+func (in *incident) rebuild(args []string) {
+	if args == nil {
+		return
+	}
+	before := len(in.executions)
+	in.must(args...)
+	for _, d := range in.executions[before:] {
+		d.rebuilds = true
+	}
+}
+
+// timesOf returns the times to which an answer applies.
+func (in *incident) timesOf(f *flow, args []string) []time.Time {
+	_, args = splitRebuild(args)
 	if args[0] == "retry" {
 		return []time.Time{in.timeOfRun(args[1])}
 	}
@@ -192,9 +215,9 @@ func (in *incident) timesOf(q question) []time.Time {
 	to, _ := time.Parse(time.RFC3339, valuesOf(args, "--to")[0])
 	undone := in.undone()
 	return slices.DeleteFunc(in.pastTimes(), func(at time.Time) bool {
-		isSelected := undone[flowTime{q.flow, at}]
+		isSelected := undone[flowTime{f, at}]
 		if !slices.Contains(args, "--undone") {
-			isSelected = in.excused[flowTime{q.flow, at}] && len(in.deedsFor(q.flow, at)) == 0
+			isSelected = in.excused[flowTime{f, at}] && len(in.executionsFor(f, at)) == 0
 		}
 		return !isSelected || at.Before(from) || !at.Before(to)
 	})
@@ -207,7 +230,7 @@ func (in *incident) timeOfRun(id string) time.Time {
 // flowIn returns the flow whose job or run a command names, or nil.
 func (in *incident) flowIn(args []string) *flow {
 	for _, f := range in.flows {
-		if slices.Contains(args, f.name) || slices.ContainsFunc(in.deeds, func(d *deed) bool { return d.flow == f && slices.Contains(args, d.run) }) {
+		if slices.Contains(args, f.name) || slices.ContainsFunc(in.executions, func(d *execution) bool { return d.flow == f && slices.Contains(args, d.run) }) {
 			return f
 		}
 	}
@@ -216,7 +239,27 @@ func (in *incident) flowIn(args []string) *flow {
 
 func answerIn(args []string) answer {
 	again := slices.Contains(args, "--again") || slices.Contains(args, "--latest")
-	return answer{again: again, from: valuesOf(args, "--from-task"), marked: valuesOf(args, "--mark-done")}
+	if args[0] == "heal" && slices.Contains(args, "--mark-done") {
+		return answer{done: true}
+	}
+	return answer{again: again, from: valuesOf(args, "--from-task"), marked: valuesOf(args, "--mark-done"), rebuilt: valuesOf(args, "--task")}
+}
+
+// kind names an answer in the test's statistics.
+func (a answer) kind() string {
+	switch {
+	case a.again:
+		return "again"
+	case a.done:
+		return "done"
+	case a.rebuilt != nil:
+		return "rebuild"
+	case a.marked != nil:
+		return "mark"
+	case a.from != nil:
+		return "from"
+	}
+	return "keep"
 }
 
 func valuesOf(args []string, flag string) (values []string) {

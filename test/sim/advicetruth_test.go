@@ -10,9 +10,12 @@ import (
 
 // answer is a way to redo the work of a time. The zero value keeps what has succeeded, and runs the rest.
 type answer struct {
-	again bool
+	// again repeats everything, and done runs nothing.
+	again, done bool
 	// from has the tasks that are repeated with all that follow them, and marked those that count as done.
 	from, marked []string
+	// rebuilt has the tasks that a side run repeats first.
+	rebuilt []string
 }
 
 // shard is one process of a step.
@@ -26,22 +29,25 @@ func names(tasks []string, s *step) bool {
 }
 
 // kept returns the successes that an answer keeps.
-func (w *world) kept(f *flow, at time.Time, a answer) map[shard]*deed {
-	kept := map[shard]*deed{}
-	dropAfter := func(s *step) { maps.DeleteFunc(kept, func(k shard, _ *deed) bool { return k.step.follows(s) }) }
-	for _, d := range w.deedsFor(f, at) {
+func (w *world) kept(f *flow, at time.Time, a answer) map[shard]*execution {
+	kept := map[shard]*execution{}
+	dropAfter := func(s *step) { maps.DeleteFunc(kept, func(k shard, _ *execution) bool { return k.step.follows(s) }) }
+	for _, d := range w.executionsFor(f, at) {
 		if d.forgotten || a.again {
 			continue
 		}
-		dropAfter(d.step)
-		if delete(kept, shard{d.step, d.item}); d.outcome == deedSucceeded {
+		if !d.rebuilds {
+			dropAfter(d.step)
+		}
+		delete(kept, shard{d.step, d.item})
+		if d.outcome == executionSucceeded {
 			kept[shard{d.step, d.item}] = d
 		}
 	}
 	for _, s := range f.steps {
 		if names(a.from, s) {
 			dropAfter(s)
-			maps.DeleteFunc(kept, func(k shard, _ *deed) bool { return k.step == s })
+			maps.DeleteFunc(kept, func(k shard, _ *execution) bool { return k.step == s })
 		}
 	}
 	return kept
@@ -66,6 +72,9 @@ func (w *world) lostInput(f *flow, at time.Time, a answer, alone bool) *step {
 	kept := w.kept(f, at, a)
 	for _, next := range w.remaining(f, at, a) {
 		for _, n := range inputsOf(next.step, at) {
+			if names(a.rebuilt, n) && n.result != inWorkspace {
+				continue
+			}
 			d := kept[shard{step: n}]
 			if names(a.marked, n) || d != nil && (w.places[d.place] != d || !d.isReadable() || n.result.isShared() && !alone) {
 				return n
@@ -90,6 +99,9 @@ func (w *world) leastRepetition(f *flow, times []time.Time) (a answer) {
 // isTruthful reports whether an answer finishes the work of each time, and repeats nothing that must not be repeated.
 func (w *world) isTruthful(f *flow, times []time.Time, a answer) bool {
 	return !slices.ContainsFunc(times, func(at time.Time) bool {
+		if a.done {
+			return w.lacking(f, at) != ""
+		}
 		return w.lostInput(f, at, a, len(times) == 1) != nil || w.repeatsEffect(f, at, a) || w.keepsBadSetting(f, at, a) || w.marksOpenWork(f, at, a)
 	})
 }
@@ -102,16 +114,18 @@ func (w *world) repeatsEffect(f *flow, at time.Time, a answer) bool {
 	restartsFollower := func(other *flow) bool {
 		return other.upstream == f && slices.ContainsFunc(w.remaining(other, at, answer{again: true}), isHarmful)
 	}
-	return slices.ContainsFunc(w.remaining(f, at, a), isHarmful) || slices.ContainsFunc(w.flows, restartsFollower)
+	rebuildsHarm := func(s shard) bool { return names(a.rebuilt, s.step) && isHarmful(s) }
+	return slices.ContainsFunc(w.remaining(f, at, answer{again: true}), rebuildsHarm) || slices.ContainsFunc(w.remaining(f, at, a), isHarmful) ||
+		slices.ContainsFunc(w.flows, restartsFollower)
 }
 
 // keepsBadSetting reports whether an answer resumes a run with a default that breaks one of the remaining steps.
 func (w *world) keepsBadSetting(f *flow, at time.Time, a answer) bool {
-	deeds := slices.DeleteFunc(w.deedsFor(f, at), func(d *deed) bool { return d.forgotten })
-	if a.again || len(deeds) == 0 {
+	executions := slices.DeleteFunc(w.executionsFor(f, at), func(d *execution) bool { return d.forgotten })
+	if a.again || len(executions) == 0 {
 		return false
 	}
-	b := deeds[len(deeds)-1].setting
+	b := executions[len(executions)-1].setting
 	return b != nil && slices.ContainsFunc(w.remaining(f, at, a), func(s shard) bool { return s.step == b.step })
 }
 
@@ -132,11 +146,11 @@ func (w *world) canBeFinished(f *flow, at time.Time) bool {
 // needsNewRun reports whether the manual excludes an answer that resumes a run. It does so if a restore has forgotten work of
 // the run, if a restore has discarded its workspace and no task is repeated, and if a load would have no last success.
 func (w *world) needsNewRun(f *flow, at time.Time, a answer) bool {
-	isLost := func(d *deed) bool {
+	isLost := func(d *execution) bool {
 		return d.forgotten || f.hasWorkspace() && d.began.Before(w.restoredAt) && a.from == nil
 	}
 	loadsAll := func(s shard) bool {
-		return s.step.effect.isLoad() && slices.ContainsFunc(w.deeds, func(d *deed) bool { return d.step == s.step && d.since.IsZero() && d.covers(at) })
+		return s.step.effect.isLoad() && slices.ContainsFunc(w.executions, func(d *execution) bool { return d.step == s.step && d.since.IsZero() && d.covers(at) })
 	}
-	return slices.ContainsFunc(w.deedsFor(f, at), isLost) || slices.ContainsFunc(w.remaining(f, at, a), loadsAll)
+	return slices.ContainsFunc(w.executionsFor(f, at), isLost) || slices.ContainsFunc(w.remaining(f, at, a), loadsAll)
 }

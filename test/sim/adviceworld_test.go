@@ -15,18 +15,18 @@ import (
 
 // This file simulates what the processes of generated jobs read and write. It knows nothing of rota's state.
 
-// deedTakes is the duration of each process. Its effect happens when it starts.
-const deedTakes = 250 * time.Millisecond
+// executionTakes is the duration of each process. Its effect happens when it starts.
+const executionTakes = 250 * time.Millisecond
 
-// Outcomes of a deed.
+// Outcomes of an execution.
 const (
-	deedSucceeded = "ok"
-	deedFailed    = "FAILED"
-	deedSkipped   = "skipped"
+	executionSucceeded = "ok"
+	executionFailed    = "FAILED"
+	executionSkipped   = "skipped"
 )
 
-// deed is one process.
-type deed struct {
+// execution records what one process has done.
+type execution struct {
 	flow  *flow
 	step  *step
 	item  string
@@ -43,16 +43,18 @@ type deed struct {
 	// place is where the result goes. bad is set if its readers fail.
 	place string
 	bad   bool
-	// misread describes an input that was not the one for the deed's time.
+	// misread describes an input that was not the one for the execution's time.
 	misread string
-	// forgotten is set if the deed took place between a backup and its restore.
+	// rebuilds is set in a side run that writes a result again.
+	rebuilds bool
+	// forgotten is set if the execution took place between a backup and its restore.
 	forgotten bool
 }
 
-// covers reports whether the deed has had the effect of its step for a time.
-func (d *deed) covers(at time.Time) bool {
+// covers reports whether the execution has had the effect of its step for a time.
+func (d *execution) covers(at time.Time) bool {
 	switch {
-	case d.outcome != deedSucceeded || d.dry:
+	case d.outcome != executionSucceeded || d.dry:
 		return false
 	case d.step.effect.isLoad():
 		return at.After(d.since) && !at.After(d.time)
@@ -62,7 +64,7 @@ func (d *deed) covers(at time.Time) bool {
 	return at.Equal(d.time)
 }
 
-func (d *deed) part() string {
+func (d *execution) part() string {
 	if d.item == "" {
 		return d.step.name
 	}
@@ -75,10 +77,10 @@ type world struct {
 	flows []*flow
 
 	// mu orders the processes. The test uses the other fields only while all other goroutines are blocked.
-	mu    sync.Mutex
-	deeds []*deed
-	// places has the deed whose result each place holds.
-	places map[string]*deed
+	mu         sync.Mutex
+	executions []*execution
+	// places has the execution whose result each place holds.
+	places map[string]*execution
 	bugs   map[string]*bug
 	// repaired ends the random failures.
 	repaired bool
@@ -87,7 +89,7 @@ type world struct {
 }
 
 func newWorld(seed uint64, flows []*flow) *world {
-	return &world{seed: seed, flows: flows, places: map[string]*deed{}, bugs: map[string]*bug{}}
+	return &world{seed: seed, flows: flows, places: map[string]*execution{}, bugs: map[string]*bug{}}
 }
 
 // flowOf returns the flow to which a job belongs.
@@ -99,37 +101,37 @@ func (w *world) flowOf(job string) *flow {
 func (w *world) perform(req proc.StartRequest) Outcome {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	d, workspace := w.deedOf(req), variable(req, "ROTA_WORKSPACE")
+	d, workspace := w.executionOf(req), variable(req, "ROTA_WORKSPACE")
 	d.place = placeOf(d, d.step, workspace)
 	dice := w.diceFor(d)
 	switch readable := w.read(d, workspace); {
 	case d.step.effect == unmounts:
-		d.outcome = deedSucceeded
+		d.outcome = executionSucceeded
 		for _, s := range d.step.needs {
 			if s.result == mount {
 				delete(w.places, placeOf(d, s, workspace))
 			}
 		}
 	case !d.step.hasWorkAt(d.time), d.step.effect == claims && !d.dry && w.hasEffect(d.step, "", d.time):
-		d.outcome = deedSkipped
+		d.outcome = executionSkipped
 	case !readable, d.bug != nil && chance(dice, 50), !w.repaired && chance(dice, 15):
-		d.outcome = deedFailed
+		d.outcome = executionFailed
 		delete(w.places, d.place)
 	default:
-		d.outcome, d.bad = deedSucceeded, d.bug != nil || d.step.truncates && !w.repaired && chance(dice, 30)
+		d.outcome, d.bad = executionSucceeded, d.bug != nil || d.step.truncates && !w.repaired && chance(dice, 30)
 		w.places[d.place] = d
 	}
-	w.deeds = append(w.deeds, d)
-	return Outcome{After: deedTakes, ExitCode: map[string]int{deedFailed: 1, deedSkipped: skipExit}[d.outcome]}
+	w.executions = append(w.executions, d)
+	return Outcome{After: executionTakes, ExitCode: map[string]int{executionFailed: 1, executionSkipped: skipExit}[d.outcome]}
 }
 
-func (w *world) deedOf(req proc.StartRequest) *deed {
+func (w *world) executionOf(req proc.StartRequest) *execution {
 	arg := func(name string) string {
 		value, _ := Start{Argv: req.Argv}.told(name)
 		return value
 	}
 	ref, _ := fsm.ParseAttemptRef(req.ID)
-	d := &deed{job: variable(req, "ROTA_JOB"), run: ref.RunID, item: arg("item"), began: time.Now(), dry: arg("dry") == "true", setting: w.bugs[arg("setting")]}
+	d := &execution{job: variable(req, "ROTA_JOB"), run: ref.RunID, item: arg("item"), began: time.Now(), dry: arg("dry") == "true", setting: w.bugs[arg("setting")]}
 	d.flow = w.flowOf(d.job)
 	d.step = d.flow.steps[slices.IndexFunc(d.flow.steps, func(s *step) bool { return s.name == ref.Task })]
 	d.time, _ = time.Parse(time.RFC3339, arg("time"))
@@ -141,9 +143,9 @@ func (w *world) deedOf(req proc.StartRequest) *deed {
 }
 
 // diceFor returns random numbers that depend only on the seed, the work, and the number of its earlier attempts.
-func (w *world) diceFor(d *deed) *rand.Rand {
+func (w *world) diceFor(d *execution) *rand.Rand {
 	attempts := 0
-	for _, earlier := range w.deedsFor(d.flow, d.time) {
+	for _, earlier := range w.executionsFor(d.flow, d.time) {
 		if earlier.part() == d.part() {
 			attempts++
 		}
@@ -153,8 +155,8 @@ func (w *world) diceFor(d *deed) *rand.Rand {
 	return rand.New(rand.NewPCG(w.seed, hash.Sum64()))
 }
 
-// placeOf returns where the result of a step is, as seen by a deed of the same run.
-func placeOf(d *deed, s *step, workspace string) string {
+// placeOf returns where the result of a step is, as seen by an execution of the same run.
+func placeOf(d *execution, s *step, workspace string) string {
 	switch name := d.flow.name + "/" + s.name; {
 	case s.result.isShared():
 		return name
@@ -170,8 +172,8 @@ func inputsOf(s *step, at time.Time) []*step {
 	return slices.DeleteFunc(slices.Clone(s.needs), func(n *step) bool { return n.result == noResult || !n.hasWorkAt(at) || s.effect == unmounts })
 }
 
-// read reports whether a deed accepts its inputs, and notes one that it accepts although it is wrong.
-func (w *world) read(d *deed, workspace string) bool {
+// read reports whether an execution accepts its inputs, and notes one that it accepts although it is wrong.
+func (w *world) read(d *execution, workspace string) bool {
 	if up := d.flow.upstream; up != nil && !d.dry && w.lacking(up, d.time) != "" {
 		d.misread = fmt.Sprintf("the data of job %s without its task %s", up.name, w.lacking(up, d.time))
 	}
@@ -188,18 +190,18 @@ func (w *world) read(d *deed, workspace string) bool {
 	return true
 }
 
-// isReadable reports whether the result of a deed is complete, and has not expired.
-func (d *deed) isReadable() bool {
+// isReadable reports whether the result of an execution is complete, and has not expired.
+func (d *execution) isReadable() bool {
 	return !d.bad && (d.step.result != token || time.Since(d.began) < jobPeriod/2)
 }
 
-// deedsFor returns the deeds of a flow for a time, in their order.
-func (w *world) deedsFor(f *flow, at time.Time) []*deed {
-	return slices.DeleteFunc(slices.Clone(w.deeds), func(d *deed) bool { return d.flow != f || !d.time.Equal(at) })
+// executionsFor returns the executions of a flow for a time, in their order.
+func (w *world) executionsFor(f *flow, at time.Time) []*execution {
+	return slices.DeleteFunc(slices.Clone(w.executions), func(d *execution) bool { return d.flow != f || !d.time.Equal(at) })
 }
 
 func (w *world) hasEffect(s *step, item string, at time.Time) bool {
-	return slices.ContainsFunc(w.deeds, func(d *deed) bool { return d.step == s && d.item == item && d.covers(at) })
+	return slices.ContainsFunc(w.executions, func(d *execution) bool { return d.step == s && d.item == item && d.covers(at) })
 }
 
 func (w *world) isComplete(s *step, at time.Time) bool {

@@ -30,7 +30,7 @@ type Backfilled struct {
 	model.Range
 	// DryRun is true if the request was a dry run, so nothing was queued.
 	DryRun bool `json:"dry_run"`
-	// Queued is the number of scheduled times that get a run.
+	// Queued is the number of scheduled times that get a run, or are marked as done.
 	Queued int `json:"queued"`
 	// LeftOut is the number of scheduled times that get no run because they have already had one, or may have.
 	LeftOut int `json:"left_out"`
@@ -75,6 +75,8 @@ type UndoneTime struct {
 	// Resumes is true if that run is resumed, so that what has succeeded does not run again. Otherwise the time gets a new
 	// run.
 	Resumes bool `json:"resumes,omitempty"`
+	// MarksDone is true if the time is marked as done, so that nothing runs.
+	MarksDone bool `json:"marks_done,omitempty"`
 	// LeftOut explains why the time is not made up. The question for its job lists the possible answers.
 	LeftOut string `json:"left_out,omitempty"`
 	// NeedsParams is true if the time is left out even with the parameter again, because its run had params that a new run
@@ -87,7 +89,7 @@ type UndoneTime struct {
 // BackfilledJob is the result of a heal or a backfill for one job.
 type BackfilledJob struct {
 	model.JobKey
-	// Queued is the number of the job's scheduled times that get a run.
+	// Queued is the number of the job's scheduled times that get a run, or are marked as done.
 	Queued int `json:"queued"`
 	// LeftOut is the number of the job's scheduled times that get no run because they have already had one, or may have.
 	LeftOut int `json:"left_out"`

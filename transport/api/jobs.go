@@ -242,9 +242,10 @@ type RunOptions struct {
 	Again bool `json:"again,omitempty"`
 	// Nodes has the meaning of the same field of [StartRun].
 	Nodes *model.NodeSelection `json:"nodes,omitempty"`
-	// FromTasks and Tasks have the meaning of the same fields of [StartRun].
+	// FromTasks, Tasks and Keep have the meaning of the same fields of [StartRun].
 	FromTasks []string `json:"from_tasks,omitempty"`
 	Tasks     []string `json:"tasks,omitempty"`
+	Keep      bool     `json:"keep,omitempty"`
 	// IdempotencyKey makes the request safe to repeat: the same key returns the same run.
 	IdempotencyKey string `json:"-"`
 }

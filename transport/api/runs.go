@@ -93,7 +93,8 @@ type RetryRun struct {
 	// Update continues the run with the job's current version. It cannot be combined with latest.
 	Update bool `json:"update,omitempty"`
 	// Keep continues the run although there are doubts about the results that it keeps. Without it or from_tasks, such a
-	// request is refused with the reason needs_answer, and the plan of the retry has the question.
+	// request is refused with the reason needs_answer, and the plan of the retry has the question. For a new run of some tasks,
+	// it has the same meaning as in a request to start one.
 	Keep bool `json:"keep,omitempty"`
 	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. If the
 	// run has succeeded, they run in a new run of the job's current version, which the response has. It cannot be combined

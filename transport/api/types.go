@@ -334,6 +334,9 @@ type StartRun struct {
 	FromTasks []string `json:"from_tasks,omitempty"`
 	// Tasks is like from_tasks, but without the dependents.
 	Tasks []string `json:"tasks,omitempty"`
+	// Keep starts a run of some tasks although the results of the tasks before them may be gone or replaced. Without it, such a
+	// request is refused with the reason part_needs_keep.
+	Keep bool `json:"keep,omitempty"`
 }
 
 // Health is the response of a successful liveness or readiness check.

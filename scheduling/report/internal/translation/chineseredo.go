@@ -24,6 +24,8 @@ var chineseRedo = Locale{
 	"task %s is new, and may repeat the work of the removed task %s":            "任务 %s 是新增的，可能重复已移除的任务 %s 的工作",
 	"run %s has since done task %s on chosen nodes, where it may run again":     "此后运行 %s 已在所选节点上完成任务 %s，它可能在这些节点上再次运行",
 	"run %s was given the param %q, which the job no longer has":                "运行 %s 带有参数 %q，而作业已不再有该参数",
+	"task %s has run after task %s, and may have undone its work":               "任务 %s 在任务 %s 之后运行过，可能已撤销其工作",
+	"no run in memory has the results of task %s":                               "内存中没有任何运行带有任务 %s 的结果",
 	"in the called job %s, %s":                                                  "在被调用的作业 %s 中，%s",
 
 	"the run for an earlier time goes first, and may replace the results of task %s":                             "更早时间的运行会先执行，可能替换任务 %s 的结果",
@@ -55,14 +57,27 @@ var chineseRedo = Locale{
 		"全部重新运行。如果已成功的工作（例如付款或邮件）不能执行两次，则不应选择此项。",
 	"Run everything again, and load all data. This is wrong if data must not be loaded twice, or other work must not happen twice.": "" +
 		"全部重新运行，并加载全部数据。如果数据不能加载两次，或其他工作不能执行两次，则不应选择此项。",
-	"These times have not failed in the same task, so they may need different answers. To answer for some of them, narrow --from and --to.": "" +
-		"这些时间点并非在同一任务中失败，因此可能需要不同的回答。若只想回答其中一部分，请缩小 --from 和 --to 的范围。",
+	"These times may need different answers. To answer for some of them, narrow --from and --to.": "" +
+		"这些时间点可能需要不同的回答。若只想回答其中一部分，请缩小 --from 和 --to 的范围。",
 	"Count task %s of run %s as done, and run only the rest. This is wrong unless that work has been done, and the rest needs none of its files.": "" +
 		"将运行 %[2]s 的任务 %[1]s 视为已完成，只运行其余部分。除非该工作确已完成，且其余部分不需要它的文件，否则不应选择此项。",
 	"Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.": "" +
 		"接受运行 %s 跳过了任务 %s 及其后的任务。如果仍需要它们的工作，则不应选择此项。",
-	`If each run does all outstanding work, as a sync does, add make_up = "next_run". A later success then covers such times.`: "" +
-		`如果每次运行都会完成所有未完成的工作（例如同步），请添加 make_up = "next_run"。之后的成功就会覆盖这类时间。`,
+	"Run task %s of job %s for %s again, as a side run that starts no follower, and then continue run %s. This is wrong if a listed task must not run twice.": "" +
+		"以不启动下游作业的旁路运行，针对 %[3]s 再次运行作业 %[2]s 的任务 %[1]s，然后继续运行 %[4]s。如果所列任务不能运行两次，则不应选择此项。",
+	"Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.": "" +
+		"只针对 %[2]s 再次运行任务 %[1]s，然后继续运行 %[3]s，不重复其他工作。如果所列任务不能运行两次，或其他任务的结果也已丢失，则不应选择此项。",
+
+	"Mark %s as done, and run nothing. This is wrong unless %s.":                         "将 %s 标记为已完成，不运行任何任务。除非%s，否则不应选择此项。",
+	"Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.": "将从 %[2]s 到 %[3]s 的 %[1]d 个时间标记为已完成，不运行任何任务。除非%[4]s，否则不应选择此项。",
+	"all of that work has been done":                                                     "这些工作已全部完成",
+	"a later run has done all of that work, as a sync does":                              "之后的运行已完成全部这些工作（例如同步）",
+	" No follower starts. A further heal lists the times that followers lack.":           "下游作业不会启动；再次执行 heal 会列出下游作业缺少的时间。",
+	" It also starts the jobs that follow this one, which may have done their work too.": "它还会启动下游作业，而这些作业可能也已完成其工作。",
+	" It is also wrong if the other job has replaced a result that this one reads.":      "如果另一个作业已替换本作业读取的结果，也不应选择此项。",
+	"job %s has run again since, and may have replaced the results that this job reads":  "此后作业 %s 再次运行过，可能已替换本作业读取的结果",
+	"it reads a result that the other job has replaced, such as a file at a fixed path":  "它读取的结果已被另一个作业替换（例如固定路径上的文件）",
+	"A person has marked its time as done, so it has run nothing and starts no follower": "有人已将它的时间标记为已完成，因此它没有运行任何任务，也不会启动下游作业",
 
 	"First repair run %s of job %s, for which it has waited. Then retry run %s":                           "请先修复它所等待的作业 %[2]s 的运行 %[1]s，然后重试运行 %[3]s",
 	"It is a side run of some tasks, so it starts no follower and does not count for the regular work":    "它是只包含部分任务的旁路运行，因此不会启动下游作业，也不计入常规工作",

@@ -62,7 +62,7 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	}
 	var answer model.Answer
 	if err := decode.Body(r, &answer); err != nil {
-		return fmt.Errorf("%w; the body takes only keep and from_tasks, and the other options belong in the URL", err)
+		return fmt.Errorf("%w; the body takes only keep, from_tasks and done, and the other options belong in the URL", err)
 	}
 	if err := req.takeAnswer(answer); err != nil {
 		return err
@@ -98,10 +98,14 @@ func (req *backfillRequest) takeAnswer(answer model.Answer) (err error) {
 	if answer.FromTasks, err = decode.TaskNames("from_tasks", answer.FromTasks); err != nil {
 		return err
 	}
-	if req.times.Again && (answer.Keep || len(answer.FromTasks) > 0 && !req.mayRepeatPart) {
-		return respond.BadRequest("again gives each time a new run, so it cannot be combined with keep, and with from_tasks only in a backfill without failed")
+	switch repeatsPart := req.mayRepeatPart && len(answer.FromTasks) > 0; {
+	case answer.Done && (req.times.Again || answer.Keep || len(answer.FromTasks) > 0):
+		return respond.BadRequest("done runs nothing, so it cannot be combined with again, keep or from_tasks")
+	case req.times.Again && !answer.IsZero() && !repeatsPart:
+		return respond.BadRequest("again gives each time a new run, so it takes keep and from_tasks only to repeat a part, in a backfill without failed")
 	}
-	if req.times.Answer = answer; !answer.IsZero() || req.state.Settings().Supports(model.FeaturePlannedRedo) {
+	req.times.Answer = answer
+	if !answer.IsZero() || req.state.Settings().Supports(model.FeaturePlannedRedo) {
 		req.command.Answer = &answer
 	}
 	return nil
@@ -158,11 +162,14 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[string]string, error) {
 	var body api.BackfillParams
 	if err := decode.Body(r, &body); err != nil {
-		return nil, fmt.Errorf("%w; the body takes only params, keep and from_tasks, and the other options belong in the URL", err)
+		return nil, fmt.Errorf("%w; the body takes only params, keep, from_tasks and done, and the other options belong in the URL", err)
 	}
 	params, err := decode.Params(body.Params)
 	if err = cmp.Or(err, req.takeAnswer(body.Answer)); err != nil || len(params) == 0 {
 		return nil, err
+	}
+	if body.Done {
+		return nil, respond.BadRequest("done runs nothing, so it cannot be combined with params")
 	}
 	s, caller := req.state, auth.CallerOf(r)
 	job := s.Job(key)

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/redo"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -17,7 +18,7 @@ import (
 
 // partRequest asks for a run of some tasks of a job.
 type partRequest struct {
-	model.RunPart
+	redo.Part
 	// repeats is the run whose work the part repeats. It is nil for a side run of "rota run".
 	repeats *model.Run
 }
@@ -32,13 +33,15 @@ func partOf(body *api.StartRun) (_ *partRequest, err error) {
 		part.Tasks, err = decode.TaskNames("tasks", body.Tasks)
 	case len(body.FromTasks) > 0:
 		part.Tasks, err = decode.TaskNames("from_tasks", body.FromTasks)
+	case body.Keep:
+		return nil, respond.BadRequest("keep concerns the tasks that are left out, so it requires tasks or from_tasks")
 	default:
 		return nil, nil
 	}
 	if body.At != "" {
 		return nil, respond.BadRequest("a run of some tasks cannot be delayed, because its inputs may be gone by then")
 	}
-	return &partRequest{RunPart: part}, err
+	return &partRequest{Part: redo.Part{RunPart: part, Keep: body.Keep}}, err
 }
 
 // isThatOf reports whether a run is for the part. p may be nil.
@@ -49,20 +52,20 @@ func (p *partRequest) isThatOf(run *model.Run) bool {
 	return p.Only == run.Part.Only && slices.Equal(p.Tasks, run.Part.Tasks)
 }
 
-// plan adds the part to a command that is otherwise complete. p may be nil.
-func (p *partRequest) plan(v *fsm.View, cmd *fsm.StartRun) (err error) {
-	if p == nil || cmd.Version == uncheckedVersion {
+// plan adds the part to a command that is otherwise complete.
+func (p *partRequest) plan(s *report.State, cmd *fsm.StartRun) (err error) {
+	if cmd.Version == uncheckedVersion {
 		return nil
 	}
+	v, planner := s.View, s.RedoPlanner()
 	if err := v.Settings().CheckFeature(model.FeatureRunParts); err != nil {
 		return err
 	}
-	planner := &redo.Planner{View: v, Now: cmd.At}
 	if p.repeats == nil {
 		spec := v.Version(cmd.Job, cmd.Version).Spec()
 		params, _ := spec.ResolveLoggedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules)) // checkRun has checked them
 		cmd.For = nil
-		cmd.Part, err = planner.SidePart(cmd.Job, params, cmd.Time, p.RunPart)
+		cmd.Part, err = planner.SidePart(cmd.Job, params, cmd.Time, p.Part)
 		return err
 	}
 	source := p.repeats
@@ -73,7 +76,7 @@ func (p *partRequest) plan(v *fsm.View, cmd *fsm.StartRun) (err error) {
 	} else {
 		cmd.For = nil
 	}
-	cmd.Part, err = planner.PartOfRun(cmd.Job, source, p.RunPart)
+	cmd.Part, err = planner.PartOfRun(cmd.Job, source, p.Part)
 	return err
 }
 
@@ -97,7 +100,7 @@ func (a *API) partOfSuccess(r *http.Request, body *api.RetryRun) (runRequest, pa
 	}
 	request := runRequest{
 		StartRun: fsm.StartRun{Job: run.JobKey()}, runTime: run.RunTime().Seconds(), nodes: run.Selection.Chosen(),
-		part: &partRequest{RunPart: model.RunPart{Tasks: body.FromTasks}, repeats: run},
+		part: &partRequest{Part: redo.Part{RunPart: model.RunPart{Tasks: body.FromTasks}, Keep: body.Keep}, repeats: run},
 	}
 	return request, func(spec *model.JobSpec) (map[string]string, error) {
 		if name := redo.GoneParam(run, spec); name != "" {

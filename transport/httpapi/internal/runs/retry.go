@@ -29,7 +29,7 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if body.Latest {
-		return a.retryLatest(w, r)
+		return a.retryLatest(w, r, body.Keep)
 	}
 	if request, params, err := a.partOfSuccess(r, body); err != nil {
 		return err
@@ -43,7 +43,7 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 	case plan.Refusal() != nil:
 		return plan.Refusal()
 	case plan.Resume == nil:
-		return a.retryLatest(w, r)
+		return a.retryLatest(w, r, false)
 	}
 	return a.serveRetry(w, r, &struct{}{}, func(*fsm.View, *model.Run) (model.Opcode, any, error) {
 		if cmd := plan.Resume; cmd.Version == 0 && len(cmd.From)+len(cmd.MarkDone) == 0 {
@@ -138,8 +138,8 @@ func retryOptionsOf(r *http.Request) (*api.RetryRun, error) {
 	switch err := decode.Body(r, &body); {
 	case err != nil:
 		return nil, err
-	case body.Latest && (body.Update || body.Keep || len(body.FromTasks)+len(body.MarkDone) > 0):
-		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, keep, from_tasks or mark_done")
+	case body.Latest && (body.Update || len(body.FromTasks)+len(body.MarkDone) > 0):
+		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, from_tasks or mark_done")
 	case body.MarkUnstarted && len(body.MarkDone) == 0:
 		return nil, respond.BadRequest("mark_unstarted requires mark_done: name the task that has called the other job")
 	}

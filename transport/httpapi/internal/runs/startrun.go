@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/redo"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -95,7 +96,8 @@ type runRequest struct {
 type paramSource func(*model.JobSpec) (map[string]string, error)
 
 // retryLatest starts a new run of the job's current version that repeats a run, with its origin and its parameters.
-func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
+// keep is as in [redo.Part].
+func (a *API) retryLatest(w http.ResponseWriter, r *http.Request, keep bool) error {
 	v := a.Store.Read()
 	id, err := lookup.FindRun(v, r.PathValue("id"))
 	if err != nil {
@@ -107,7 +109,9 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	}
 	request := runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id, Masked: old.Masked}, nodes: old.Selection.Chosen()}
 	if old.Part != nil {
-		request.part = &partRequest{RunPart: *old.Part, repeats: old}
+		request.part = &partRequest{Part: redo.Part{RunPart: *old.Part, Keep: keep}, repeats: old}
+	} else if keep {
+		return respond.BadRequest("latest starts a new run of all tasks, so there is nothing to keep")
 	}
 	return a.serveRun(w, r, request, func(spec *model.JobSpec) (map[string]string, error) {
 		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
@@ -251,8 +255,10 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, request *runRequest, para
 	case cmd.RetryOf != "":
 		cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))
 	}
-	if err == nil {
-		err = request.part.plan(v, cmd)
+	if err == nil && request.part != nil {
+		s := a.Lookup.State(v)
+		s.Language = decode.AcceptedLanguage(r)
+		err = request.part.plan(s, cmd)
 	}
 	if err == nil && cmd.For != nil {
 		err = a.Lookup.State(v).CheckRunForTime(cmd)

@@ -50,7 +50,8 @@ before the job or its schedule existed. Times that not_before, not_after, a blac
 excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
 --again also repeats the times that have had a run. With --from-task, it repeats only that task and
-its dependents. An incremental load then covers the whole period, beginning no later than --from.
+its dependents, and needs --keep if the results of the tasks before it may be gone or replaced.
+Under --again, an incremental load covers the whole period, beginning no later than --from.
 
 --failed makes up only the times whose latest run failed, as heal does with --undone, and does
 not require --from. With --again, each of them gets a new run that repeats every task. For one
@@ -149,6 +150,8 @@ func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *ap
 		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results, and "rota why JOB" the next step`, render.Count(failed, "run"))
 	case done.Undecided > 0:
 		return fmt.Errorf("%s left out and still not done", render.Count(done.Undecided, "time"))
+	case cmd.Flags().Changed("mark-done") && done.Queued > 0:
+		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s marked as done.\n", render.Count(done.Queued, "time"))
 	case dropped > 0:
 		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded, and later runs have covered %s.\n", render.Count(max(done.Queued-dropped, 0), "run"), render.Count(dropped, "time"))
 	case done.Queued > 0:
@@ -170,6 +173,8 @@ func explainDropped(cmd *cobra.Command, done *api.Backfilled, dropped int, previ
 		return fmt.Errorf("%s did not run, because a doubt has arisen since the request", render.Count(now.Undecided-done.Undecided, "time"))
 	case err == nil && now.Covered-done.Covered >= dropped:
 		return nil
+	case api.ErrorCode(err) == api.CodeConflict:
+		return fmt.Errorf("%s did not run, and the request would now be refused: %w", render.Count(dropped, "time"), err)
 	}
 	return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was changed or deleted; "rota backfill JOB" lists the results`, render.Count(dropped, "time"))
 }

@@ -28,6 +28,10 @@ that nothing is done twice. If rota cannot tell whether that is right, it leaves
 prints one question for the job. --keep, --from-task or --again answers it for all selected times,
 and the job's make_up answers it permanently.
 
+--mark-done marks the selected times as done, and runs nothing. Use it if a later run, a person, or
+a run that a restore has hidden has done their work. It starts no follower. Times that a follower
+lacks count as missed, so that a further heal lists them.
+
 For a run without a time in the ledger, use "rota retry". For times before the job existed, or
 to repeat times that have succeeded, use "rota backfill".`
 
@@ -128,7 +132,11 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 			render.Count(done.Unscheduled, "failed run"))
 	}
 	if done.DryRun && done.Queued > 0 {
-		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was started. To run these times, add --yes.")
+		next := "Nothing was started. To run these times, add --yes."
+		if flags.Answer.Done {
+			next = "Nothing was changed. To mark these times as done, add --yes."
+		}
+		fmt.Fprintln(cmd.ErrOrStderr(), next)
 	}
 	return err
 }
@@ -200,6 +208,8 @@ func writeTakenTimes(a *app.App, w *app.Output, times []api.UndoneTime, total in
 		action := "new run"
 		if u.Resumes {
 			action = "resume"
+		} else if u.MarksDone {
+			action = "mark as done"
 		}
 		t.Add(render.Text(u.String()), render.TimeCell(u.Time, a.Now()), render.State(u.State), render.Text(action), render.Text(u.Cause.String()))
 	}

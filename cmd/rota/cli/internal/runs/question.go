@@ -15,10 +15,11 @@ import (
 // maxPrintedQuestions is the number of jobs whose questions a heal prints.
 const maxPrintedQuestions = 10
 
-// answerFlags adds the flags with which heal and backfill continue runs despite doubts.
+// answerFlags adds the flags with which heal and backfill answer a question.
 func answerFlags(cmd *cobra.Command, answer *model.Answer) {
 	cmd.Flags().BoolVar(&answer.Keep, "keep", false, "answer a question: keep what has succeeded, and run only the rest")
 	cmd.Flags().StringArrayVar(&answer.FromTasks, "from-task", nil, "repeat this `TASK` and the tasks that follow it, and keep other work that has succeeded; may be repeated")
+	cmd.Flags().BoolVar(&answer.Done, "mark-done", false, "mark the times as done and run nothing, because their work has been done in another way")
 }
 
 // checkAnswer refuses flags that contradict each other. allowsPart is set if --again and --from-task may repeat a part together.
@@ -26,7 +27,9 @@ func checkAnswer(cmd *cobra.Command, answer model.Answer, again, allowsPart bool
 	switch {
 	case slices.Contains(answer.FromTasks, ""):
 		return app.Usagef(cmd, "--from-task requires the name of a task")
-	case again && (answer.Keep || len(answer.FromTasks) > 0 && !allowsPart):
+	case answer.Done && (again || answer.Keep || len(answer.FromTasks) > 0):
+		return app.Usagef(cmd, "--mark-done runs nothing, so it cannot be combined with --again, --keep or --from-task")
+	case again && !answer.IsZero() && (!allowsPart || len(answer.FromTasks) == 0):
 		return app.Usagef(cmd, "--again repeats everything, so it cannot be combined with --keep or --from-task")
 	}
 	return nil

@@ -37,7 +37,7 @@ command prints a question instead. Answer it with --keep, --from-task or --lates
 
 --from-task also repeats a task that succeeded, and every task that follows it. If the whole
 run has succeeded, those tasks run in a new run of the current version, which counts for the
-same time.
+same time. That needs --keep if the results of the tasks before them may be gone or replaced.
 
 --mark-done lets a task succeed without running, after you have done its work by hand.
 The mark covers all shards, except that a task with max_failures that has stopped midway
@@ -126,8 +126,8 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	switch {
 	case o.Latest && o.choosesShards():
 		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
-	case o.Latest && (o.plansTasks() || o.Keep):
-		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --keep, --from-task, --mark-done or --dry-run")
+	case o.Latest && o.plansTasks():
+		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task, --mark-done or --dry-run")
 	case o.choosesShards() && o.plansTasks():
 		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task, --mark-done or --dry-run")
 	case o.dryRun && (o.watch.wait || o.watch.follow):
@@ -149,7 +149,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		run, err = o.only.retry(ctx, client, notes, id, o.Keep)
 		return run, "retried", err
 	case o.Latest:
-		run, err = client.RetryLatest(ctx, id)
+		run, err = client.RetryRunWith(ctx, id, o.RetryRun)
 		return run, "started as a retry", err
 	}
 	run, err = o.retryTasks(ctx, client, notes, id)
@@ -241,7 +241,7 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 
 // writePart prints the plan of a run of some tasks.
 func writePart(w *app.Output, plan *model.RetryPlan) {
-	fmt.Fprintf(w, "A part of version %d runs. Whatever the other tasks have written elsewhere may be gone, or from another run.\n", plan.ToVersion)
+	fmt.Fprintf(w, "A part of version %d would run.\n", plan.ToVersion)
 	writeSteps(w, plan)
 }
 

@@ -25,7 +25,7 @@ type runOptions struct {
 	key                      string
 	params, asked            []string
 	tasks, fromTasks         []string
-	again                    bool
+	again, keep              bool
 	times                    runTimes
 	nodes                    nodeFlags
 }
@@ -38,7 +38,8 @@ run's output. With --idempotency-key, repeating the command returns the same run
 those nodes.
 
 --from-task runs only a task and its dependents, and --task only the named tasks, as a side run. The
-outputs of other tasks come from the job's last success. --dry-run lists what would run.
+outputs of other tasks come from the job's last success. If files that those tasks have written may
+be gone or replaced, the run needs --keep. --dry-run lists what would run.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
 is in the job's time zone. If the job was due then, or once on that date, the run gets the params
@@ -101,6 +102,7 @@ func runCommand(a *app.App) *cobra.Command {
 	flags.StringVar(&o.times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
 	flags.StringArrayVar(&o.fromTasks, "from-task", nil, "run only this `TASK` and the tasks that follow it; may be repeated")
 	flags.StringArrayVar(&o.tasks, "task", nil, "run only this `TASK`; may be repeated")
+	flags.BoolVar(&o.keep, "keep", false, "with --from-task or --task, run even if the results of earlier tasks may be gone or replaced")
 	flags.BoolVar(&o.again, "again", false, "with --time, run even if that repeats work that has succeeded, or loads data again")
 	flags.StringVar(&o.times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
 	flags.Var((*input.DurationFlag)(&o.times.in), "in", "start the run after this duration, such as 90m")
@@ -120,6 +122,9 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 	if len(o.tasks) > 0 && len(o.fromTasks) > 0 {
 		return app.Usagef(cmd, "--task runs only the named tasks, and --from-task also their dependents: use one of them")
 	}
+	if o.keep && !isPart {
+		return app.Usagef(cmd, "--keep requires --from-task or --task")
+	}
 	if o.nodes.dryRun && !isPart {
 		found, err := client.JobNodes(cmd.Context(), key, nodes)
 		if err != nil {
@@ -127,7 +132,7 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 		}
 		return showRunNodes(a, cmd, found)
 	}
-	request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: o.again, Nodes: nodes, Tasks: o.tasks, FromTasks: o.fromTasks}
+	request := api.RunOptions{Params: params, IdempotencyKey: o.key, Again: o.again, Nodes: nodes, Tasks: o.tasks, FromTasks: o.fromTasks, Keep: o.keep}
 	if err := o.times.addTo(&request, cmd, client, a.Now()); err != nil {
 		return err
 	}

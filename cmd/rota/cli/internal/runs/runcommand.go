@@ -32,7 +32,7 @@ type adHocFlags struct {
 
 var (
 	flagsOfCommands = []string{"all-nodes", "user", "timeout", "parallel", "max-failures"}
-	flagsOfJobs     = []string{"task", "from-task", "param", "ask-param", "idempotency-key", "time", "again", "at", "in"}
+	flagsOfJobs     = []string{"task", "from-task", "keep", "param", "ask-param", "idempotency-key", "time", "again", "at", "in"}
 )
 
 func (f *adHocFlags) add(cmd *cobra.Command) {

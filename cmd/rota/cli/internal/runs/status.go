@@ -102,7 +102,9 @@ func (s *runStatus) stateText() string {
 	if reason := s.runReason(); reason != "" {
 		state += ": " + render.Clean(reason)
 	}
-	if r.Part != nil {
+	if r.MarksDone() {
+		state += " (marked as done)"
+	} else if r.Part != nil {
 		state += " (only some tasks)"
 	}
 	if r.Side {

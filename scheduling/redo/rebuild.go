@@ -1,0 +1,89 @@
+package redo
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// To repeat a task also repeats the work after it, and to repeat an upstream job starts its followers again. If that work must
+// not happen twice, a side run can write the lost results, and a retry can then keep everything. This file plans that answer.
+
+// rebuild is a side run that repeats some tasks of an earlier run.
+type rebuild struct {
+	source *model.Run
+	tasks  []string
+}
+
+// planRebuild offers to rebuild those of the kept results that are followed by other work that has succeeded. tasks must be
+// in order.
+func (s *resumption) planRebuild(tasks, kept []*model.Task) {
+	beforeWork := map[string]bool{}
+	for _, t := range slices.Backward(tasks) {
+		rt := s.rows[t.Name]
+		hasWork := beforeWork[t.Name] || rt != nil && s.p.View.TaskHasDoneWork(s.run, rt)
+		for _, name := range t.DependsOn {
+			beforeWork[name] = beforeWork[name] || hasWork
+		}
+	}
+	names := slices.DeleteFunc(namesOf(kept), func(name string) bool { return !beforeWork[name] || s.rows[name].State != model.TaskSucceeded })
+	if len(names) > 0 {
+		s.plan.rebuild = &rebuild{s.run, names}
+	}
+}
+
+// planUpstreamRebuild offers to rebuild the results of another job's run, which may be nil. It replaces any other offer, because
+// the tasks of the plan's own job may need those results too.
+func (p *Planner) planUpstreamRebuild(plan *Plan, source *model.Run) {
+	plan.rebuild = nil
+	if source == nil || source.Namespace != plan.Job.Namespace {
+		return
+	}
+	plan.rebuild = &rebuild{source: source}
+	for rt := range p.View.Tasks(source.ID) {
+		if p.View.TaskHasDoneWork(source, rt) {
+			plan.rebuild.tasks = append(plan.rebuild.tasks, rt.Name)
+		}
+	}
+}
+
+// canRun reports whether "rota run --time" would accept the side run, and would give its tasks the values that they had.
+func (r *rebuild) canRun(p *Planner) bool {
+	key := r.source.JobKey()
+	version := p.View.LatestVersion(key)
+	if len(r.tasks) == 0 || len(r.tasks) > model.MaxFromTasks || r.source.Selection != nil || r.source.Origin != "" || len(r.source.GivenParams()) > 0 {
+		return false
+	}
+	if _, err := p.SidePart(key, r.source.ExactParams(), r.source.RunTime(), Part{RunPart: model.RunPart{Tasks: r.tasks, Only: true}}); err != nil {
+		return false
+	}
+	readers := model.LoadsOf(version.Spec(), model.IsSuccessReference).Readers
+	return !slices.ContainsFunc(readers, func(t *model.Task) bool { return slices.Contains(r.tasks, t.Name) })
+}
+
+// rebuildFor returns the answer that rebuilds the results of a plan and then retries its run, or nil.
+func (p *Planner) rebuildFor(plan *Plan, update bool) *model.Choice {
+	r, run := plan.rebuild, plan.run
+	if r == nil || run == nil || len(plan.Without(model.DoubtOtherRun, model.DoubtUpstream)) > 0 || !r.canRun(p) {
+		return nil
+	}
+	if _, err := p.Run(run, Retry{Update: update}); err != nil {
+		return nil
+	}
+	side := &model.Rebuild{Job: r.source.Job, Time: r.source.RunTime(), Keep: r.source == run}
+	listed := model.Few(r.tasks, maxNamedTasks)
+	text := p.text("Run task %s of job %s for %s again, as a side run that starts no follower, and then continue run %s. This is wrong if a listed task must not run twice.",
+		listed, side.Job, side.Time.Seconds(), run.ID)
+	var flags []string
+	if side.Keep {
+		flags = []string{"--keep"}
+		text = p.text("Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.",
+			listed, side.Time.Seconds(), run.ID)
+	}
+	start := slices.Concat([]string{"rota", "run", r.source.JobKey().String(), "--time", side.Time.Seconds()}, flagForEach("--task", r.tasks), []string{"--wait"})
+	return &model.Choice{
+		Answer: model.ChoiceRebuild, Tasks: r.tasks, RunID: run.ID, Rebuild: side, Text: text,
+		Command: input.ShellWords(start...) + " && " + retryCommand(run.ID, update, flags),
+	}
+}
