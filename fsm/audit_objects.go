@@ -42,7 +42,15 @@ func changedObjects(command, answer any) (objects []auditedObject, action string
 			objects = append(objects, auditedJob(cmd.Jobs[i].Job, ""))
 		}
 	}
-	return objects, ": " + cmd.Trigger, true
+	return objects, ": " + cmd.action(), true
+}
+
+// action names what the command does in the audit log.
+func (cmd *QueueBackfills) action() string {
+	if cmd.Answer != nil && cmd.Answer.Done {
+		return "marked as done"
+	}
+	return cmd.Trigger
 }
 
 func auditedJob(key model.JobKey, command string) auditedObject {

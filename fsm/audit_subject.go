@@ -44,10 +44,7 @@ func subjectOf(v *View, command any) string {
 		for i, j := range cmd.Jobs {
 			names[i] = "job " + j.Job.String()
 		}
-		if cmd.Answer != nil && cmd.Answer.Done {
-			return few(names) + ": marked as done"
-		}
-		return few(names) + ": " + cmd.Trigger
+		return few(names) + ": " + cmd.action()
 	case *PauseMany:
 		return cmd.subject()
 	case *CancelBackfills:

@@ -69,16 +69,6 @@ func (v *View) passesOnSuccess(e *model.Event) bool {
 	return e.Name != model.EventSuccess || run == nil || !run.Side && !run.Idle
 }
 
-// WouldBeSideRun reports whether a run that has not started would be a side run in a version of its job, with the given
-// parameters and those of the schedules due.
-func (v *View) WouldBeSideRun(run *model.Run, spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
-	if caller := v.Run(run.UpstreamRunID); run.Caller != nil && caller != nil && caller.Side {
-		return true
-	}
-	isEvent := run.Trigger == model.TriggerCall || run.Trigger == model.TriggerNotify
-	return run.Selection != nil && spec.StartsByItself() || !isEvent && v.IsSideRequest(spec, given, due)
-}
-
 // noteOtherParams sets OtherParams in a run that has not started.
 func (v *View) noteOtherParams(r *model.Run) {
 	if r.ReadsLastSuccess && (r.Trigger == model.TriggerManual || r.Trigger == model.TriggerDelayed) && v.supports(model.FeatureSideWork) {

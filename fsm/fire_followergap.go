@@ -31,7 +31,7 @@ func noteGap(c *change, old *Follow, from, until model.Time) {
 	if old != nil && c.supports(model.FeatureFollowerGaps) {
 		f := *old
 		f.extendGap(from)
-		f.extendGap(until)
+		f.extendGap(max(until, old.GapUntil+1)) // a command for the old gap must become stale
 		c.putFollow(&f)
 	}
 }

@@ -76,14 +76,18 @@ func (v *View) activeRequests(key model.JobKey) int {
 	return v.counted(tableRuns, backfillCount, rowkey.Job(key))
 }
 
-// needsPlan reports whether a queued time has earlier work, may be covered or loaded by a later run, or does not run all tasks.
+// needsPlan reports whether a queued time has earlier work, may be covered or loaded by a later run, shares results with another
+// job, or does not run all tasks.
 func (v *View) needsPlan(b *model.Backfill) bool {
 	if b.RepeatsPart() || b.MarksDone() {
 		return true
 	}
+	if !b.IsRepair() {
+		return false
+	}
 	version := v.LatestVersion(b.JobKey())
-	repairs := (b.UnlessDone || b.Trigger == model.TriggerHeal) && !b.Again && b.Given == nil
-	return repairs && (v.runToResume(b) != "" || isIncremental(version) || version.Outline().MakesUpByNextRun)
+	sharesResults := b.Upstream != nil || version.Outline().UsesJobs || v.IsAwaited(version.Spec())
+	return sharesResults || !b.Again && b.Given == nil && (v.runToResume(b) != "" || isIncremental(version) || version.Outline().MakesUpByNextRun)
 }
 
 // TimeToPlan returns the queued time of a job that waits for a [DecideQueuedTime], or nil.

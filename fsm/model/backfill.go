@@ -98,6 +98,9 @@ func (b *Backfill) RepeatsPart() bool {
 	return b.Again && b.Answer != nil && len(b.Answer.FromTasks) > 0
 }
 
+// IsRepair reports whether the time was requested because it had failed or was skipped.
+func (b *Backfill) IsRepair() bool { return b.UnlessDone || b.Trigger == TriggerHeal }
+
 // MarksDone reports whether the time is queued to be marked as done.
 func (b *Backfill) MarksDone() bool { return b.Answer != nil && b.Answer.Done }
 

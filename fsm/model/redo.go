@@ -114,7 +114,7 @@ type Choice struct {
 	RunID string `json:"run_id,omitempty"`
 	// Range spans the times for done.
 	Range *Range `json:"range,omitempty"`
-	// Rebuild describes the side run that must succeed before the retry, for rebuild.
+	// Rebuild describes the side run that must succeed first, for rebuild. The retry then needs the option rebuilt.
 	Rebuild *Rebuild `json:"rebuild,omitempty"`
 	// Text says what the answer does, and when it is wrong.
 	Text string `json:"text"`
@@ -130,8 +130,6 @@ type Rebuild struct {
 	Job string `json:"job"`
 	// Time is the run.time of the side run.
 	Time Time `json:"time"`
-	// Keep is the value of keep for the retry.
-	Keep bool `json:"keep,omitempty"`
 }
 
 // Question asks a person how to redo the work of one job.

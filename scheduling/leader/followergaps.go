@@ -91,12 +91,20 @@ func causeOfGap(follower *model.Job, f *fsm.Follow, successes []upstreamSuccess)
 	return cause
 }
 
+// notedSuccesses returns the successes that an entry has noted.
+func notedSuccesses(f *fsm.Follow) []fsm.Success {
+	if f.RunID == "" {
+		return slices.Clone(f.Days)
+	}
+	return []fsm.Success{{RunID: f.RunID, At: f.At, For: f.For}}
+}
+
 // notedRuns returns the IDs of the runs whose successes an entry has noted.
 func notedRuns(f *fsm.Follow) (ids []string) {
-	for _, s := range f.Days {
+	for _, s := range notedSuccesses(f) {
 		ids = append(ids, s.RunID)
 	}
-	return append(ids, f.RunID)
+	return ids
 }
 
 // pairingStart returns the earliest end of a success that may form a time together with a success in the gap of an entry.
@@ -135,15 +143,21 @@ func (l *Leader) successesSince(v *fsm.View, follower *model.JobSpec, upstreams 
 		if len(runs) >= maxGapRuns {
 			l.Logger.Warn("a follower has missed too many times to record them all; backfill its upstream job for the earlier ones", "job", follower.Key(), "limit", maxGapRuns)
 		}
+		// A success that the follower has noted still waits for a partner, however old it is.
+		noted := notedSuccesses(v.Follow(follower.Key(), name))
 		for _, r := range slices.AppendSeq(runs, v.Runs(key)) {
 			if !r.ReachesFollowers() || r.EndedAt < from {
 				continue
 			}
+			noted = slices.DeleteFunc(noted, func(s fsm.Success) bool { return s.RunID == r.ID })
 			s := fsm.Success{RunID: r.ID, For: r.WorkTime(), At: r.EndedAt}
 			if follower.AfterWhen == model.AfterSameDay {
 				s.Day = s.For.Time().In(zone).Format(time.DateOnly)
 			}
 			found = append(found, upstreamSuccess{name, fsm.MissedTime{Success: s, TimeOffset: r.TimeOffset, Moved: r.Moved}, r.MarksDone()})
+		}
+		for _, s := range noted {
+			found = append(found, upstreamSuccess{upstream: name, MissedTime: fsm.MissedTime{Success: s}})
 		}
 	}
 	slices.SortStableFunc(found, func(a, b upstreamSuccess) int { return cmp.Compare(a.Success.At, b.Success.At) })

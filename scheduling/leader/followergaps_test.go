@@ -85,6 +85,32 @@ func TestATimeThatIsMarkedAsDoneIsMissedByItsFollower(t *testing.T) {
 	})
 }
 
+func TestAMarkDoesNotStartAFollowerWithAnOldSuccessOfAnotherJob(t *testing.T) {
+	for _, when := range []string{model.AfterAll, model.AfterSameDay} {
+		bubble(t, func(w *world) {
+			defer w.pipelines()()
+			l := w.leader()
+			defer w.lead(l.assignSuccessDates, l.closeFollowerGaps, l.decideQueuedTimes)()
+			a, b, follower := specOf("a", model.Schedule{Cron: "0 1 1 6 *"}), specOf("b", model.Schedule{Cron: "0 1 1 6 *"}), specOf("follower")
+			follower.After, follower.AfterWhen = []string{"a", "b"}, when
+			w.put(a, b, follower)
+			at := w.now().Add(-model.Day)
+			queue := func(job model.JobKey, answer model.Answer) {
+				w.apply(model.OpQueueBackfills, fsm.QueueBackfills{
+					At: w.now(), Trigger: model.TriggerBackfill, Answer: &answer, Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: at}}}},
+				})
+				w.after(3 * day)
+			}
+			queue(b.Key(), model.Answer{})
+			queue(a.Key(), model.Answer{Done: true})
+			v := w.store.Read()
+			if row := v.Fire(follower.Key(), at); fsm.UndoneAs(v, row, nil) != model.UndoneMissed || len(notedRuns(v.Follow(follower.Key(), "b"))) > 0 {
+				t.Errorf("with %s, the follower has the outcome %+v", when, row)
+			}
+		})
+	}
+}
+
 func TestAFollowerWaitsForItsPreviousDayAcrossDaylightSavingTime(t *testing.T) {
 	bubble(t, func(w *world) {
 		defer w.pipelines()()

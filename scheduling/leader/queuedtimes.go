@@ -45,7 +45,7 @@ func (l *Leader) decideQueuedTimes(ctx context.Context) error {
 func planQueuedTimes(v *fsm.View, now model.Time) (commands []*fsm.DecideQueuedTime) {
 	planner := &redo.Planner{View: v, Now: now}
 	for key := range v.JobsWithQueuedBackfills() {
-		if b := fsm.TimeToPlan(v, key); b != nil {
+		if b := fsm.TimeToPlan(v, key); b != nil && planner.WhyQueuedTimeWaits(b) == "" {
 			if cmd := planner.Queued(b); !cmd.MustWait(v) {
 				commands = append(commands, cmd)
 			}

@@ -181,3 +181,106 @@ func TestAfterARestoreEachAnswerSaysWhetherItStartsFollowers(t *testing.T) {
 		}
 	}
 }
+
+func TestARebuildHoldsOnlyIfItHasDoneItsWorkAndNothingHasRunSince(t *testing.T) {
+	for _, isUpstream := range []bool{false, true} {
+		for name, c := range map[string]struct {
+			codes    map[string]int
+			then     func(*lab)
+			rebuilt  bool
+			isEnough bool
+		}{
+			"the answer":       {rebuilt: true, isEnough: true},
+			"no answer":        {},
+			"a skipped task":   {rebuilt: true, codes: map[string]int{"extract": skipCode}},
+			"a failed task":    {rebuilt: true, codes: map[string]int{"extract": 1}},
+			"a run in between": {rebuilt: true, then: laterNight},
+		} {
+			l := newLab(t, task("extract"), task("charge", "extract"), task("load", "charge"))
+			runOf := func(night *model.Run) *model.Run { return night }
+			if isUpstream {
+				l.change(func(s *model.JobSpec) { s.Tasks = s.Tasks[:1] })
+				runOf = l.follow("")
+			}
+			failed := runOf(l.night(loadFails))
+			l.night(nil)
+			l.runSide(*choiceOf(l.askAbout(failed), model.ChoiceRebuild), c.codes)
+			if c.then != nil {
+				c.then(l)
+			}
+			if plan := l.planRetry(failed.ID, Retry{Rebuilt: c.rebuilt}); (len(plan.Doubts) == 0) != c.isEnough {
+				t.Errorf("%s, upstream = %t: the plan is %s", name, isUpstream, summary(plan))
+			}
+		}
+	}
+}
+
+func TestARebuildKeepsTheMarksOfItsRetry(t *testing.T) {
+	l := newLab(t, task("extract"), task("charge", "extract"), task("load", "charge"), task("report", "load"))
+	failed := l.night(loadFails)
+	l.night(nil)
+	q := l.planner().AskAboutRun(l.planRetry(failed.ID, Retry{MarkDone: []string{"load"}}))
+	if choice := choiceOf(q, model.ChoiceRebuild); choice == nil || !strings.HasSuffix(choice.Command, "--mark-done load --rebuilt --wait") {
+		t.Errorf("the choice is %+v", choice)
+	}
+}
+
+func TestAnUpstreamResultIsNotRebuiltWhileAFollowerWaitsForTheCurrentOne(t *testing.T) {
+	l := newLab(t, task("export"))
+	failed := l.follow("")(l.night(loadFails))
+	l.Do(model.OpSetPaused, fsm.SetPaused{At: l.now, Job: failed.JobKey(), Paused: true})
+	l.night(nil)
+	if q := l.askAbout(failed); q == nil || choiceOf(q, model.ChoiceRebuild) != nil {
+		t.Errorf("the question is %+v", q)
+	}
+}
+
+func TestAQueuedTimeOfAFollowerIsDroppedIfItsUpstreamJobRunsFirst(t *testing.T) {
+	l := newLab(t, task("export"))
+	failed := l.follow("")(l.night(loadFails))
+	key := failed.JobKey()
+	l.Do(model.OpSetPaused, fsm.SetPaused{At: l.now, Job: key, Paused: true})
+	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
+		At: l.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Answer: &model.Answer{}, Jobs: []fsm.BackfillJob{{Job: key, Times: []fsm.BackfillTime{{Time: failed.FollowedAt}}}},
+	})
+	l.night(nil)
+	l.Do(model.OpSetPaused, fsm.SetPaused{At: l.now, Job: key})
+	l.play(nil)
+	if past := l.timeOf(failed); fsm.UndoneAs(l.Store.Read(), past.Row, past.Requested) != model.UndoneFailed {
+		t.Errorf("the time has the request %+v", past.Requested)
+	}
+}
+
+func TestAFollowerIsAskedAboutATimeThatWasOnlyMarkedAsDone(t *testing.T) {
+	l := newLab(t, pipeline()...)
+	l.follow("")
+	failed := l.night(loadFails)
+	l.heal(model.Answer{Done: true}, nil, failed)
+	missed := &model.Fire{Namespace: job.Namespace, Job: "b", ScheduledAt: failed.For, Outcome: model.OutcomeSkipped, Reason: model.ReasonMissed, Upstream: &model.FireUpstream{}}
+	if plan := l.planner().MakeUp(Time{Job: missed.JobKey(), Due: fsm.BackfillTime{Time: failed.For}, Row: missed}, Request{}); summary(plan) != model.DoubtUpstream {
+		t.Errorf("the plan is %s", summary(plan))
+	}
+}
+
+func TestAMarkDoesNotStandInForAnApproval(t *testing.T) {
+	approval := model.Task{Name: "ok", Driver: model.DriverApproval, DependsOn: []string{"load"}, Timeout: model.Day}
+	call := model.Task{Name: "ok", Driver: model.DriverJob, Other: &model.OtherJob{Job: "child"}, DependsOn: []string{"load"}}
+	for _, guard := range []model.Task{approval, call} {
+		l := newLab(t, task("load"))
+		child := fsmtest.Spec("child")
+		child.Tasks = []model.Task{task("load"), approval}
+		l.Put(l.now, child)
+		l.change(func(s *model.JobSpec) { s.Tasks = append(s.Tasks, guard) })
+		failed := l.night(loadFails)
+		if plan := l.planner().MakeUp(l.timeOf(failed), Request{Answer: model.Answer{Done: true}}); plan.MarksDone || !strings.Contains(plan.Refusal, "task ok") {
+			t.Errorf("the plan is %+v", plan)
+		}
+		if q := l.ask(l.planner().MakeUp(l.timeOf(failed), Request{Unknown: "a restore hides the outcome"})); choiceOf(q, model.ChoiceDone) != nil {
+			t.Errorf("the question is %q", q.Lines())
+		}
+		l.heal(model.Answer{Done: true}, nil, failed)
+		if l.latestOf(failed).MarksDone() {
+			t.Error("the queue has marked the time")
+		}
+	}
+}

@@ -61,12 +61,18 @@ func (p *Planner) otherRunSince(run *model.Run, since model.Time, tasks []string
 	return ""
 }
 
-// omitsAll reports whether a run is for a part of its job that has none of the given tasks.
+// omitsAll reports whether a run is for a part of its job that has none of the given tasks, and has started no cleanup.
 func (p *Planner) omitsAll(run *model.Run, tasks []string) bool {
-	return run.Part != nil && !slices.ContainsFunc(tasks, func(name string) bool {
-		rt := p.View.Task(run.ID, name)
-		return rt == nil || rt.Omitted == ""
-	})
+	if run.Part == nil {
+		return false
+	}
+	for rt := range p.View.Tasks(run.ID) {
+		t := p.View.TaskSpec(run, rt.Name)
+		if rt.Omitted == "" && (t == nil || slices.Contains(tasks, rt.Name) || mayCleanUp(t) && rt.StartedAt != 0) {
+			return false
+		}
+	}
+	return true
 }
 
 // startedRuns returns the runs of a job that have started, newest first.

@@ -71,11 +71,11 @@ func (l *lab) play(codes map[string]int) string {
 	for range 100 {
 		l.now += second
 		v := l.Store.Read()
-		if b := fsm.TimeToPlan(v, job); b != nil {
+		if b := l.timeToPlan(); b != nil {
 			l.Do(model.OpDecideQueuedTime, l.planner().Queued(b))
 		} else if s := fsm.First(v.FollowingWaits()); s != nil && (!s.Wait.HasChild() || v.MustCollect(s)) {
 			l.decideCall(s)
-		} else if s := fsm.First(v.Pending()); s != nil {
+		} else if s := firstToPlace(v); s != nil {
 			ran = append(ran, l.end(s, codes))
 		} else {
 			return strings.Join(ran, " ")
@@ -83,6 +83,27 @@ func (l *lab) play(codes map[string]int) string {
 	}
 	l.t.Fatal("the work does not end")
 	return ""
+}
+
+// timeToPlan returns a queued time that the leader would decide about, or nil.
+func (l *lab) timeToPlan() *model.Backfill {
+	v := l.Store.Read()
+	for key := range v.JobsWithQueuedBackfills() {
+		if b := fsm.TimeToPlan(v, key); b != nil && l.planner().WhyQueuedTimeWaits(b) == "" {
+			return b
+		}
+	}
+	return nil
+}
+
+// firstToPlace returns the first pending shard that no pause holds, or nil.
+func firstToPlace(v *fsm.View) *model.Shard {
+	for s := range v.Pending() {
+		if !v.Run(s.RunID).Held {
+			return s
+		}
+	}
+	return nil
 }
 
 func (l *lab) decideCall(s *model.Shard) {
@@ -148,8 +169,8 @@ func choiceOf(q *model.Question, answer string) *model.Choice {
 	return nil
 }
 
-// rebuild does what the command of such a choice does, and returns the shards that ran.
-func (l *lab) rebuild(choice model.Choice) string {
+// runSide starts the side run of a rebuild, and returns the shards that ran.
+func (l *lab) runSide(choice model.Choice, codes map[string]int) string {
 	l.t.Helper()
 	key := fsmtest.Key(choice.Rebuild.Job)
 	part, err := l.planner().SidePart(key, nil, choice.Rebuild.Time, Part{RunPart: model.RunPart{Tasks: choice.Tasks, Only: true}})
@@ -157,10 +178,26 @@ func (l *lab) rebuild(choice model.Choice) string {
 		l.t.Fatal(err)
 	}
 	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: "rebuild", Job: key, Time: choice.Rebuild.Time, Part: part})
-	ran := l.play(nil)
-	plan, err := l.planner().Run(l.Store.Read().Run(choice.RunID), Retry{Request: Request{Answer: model.Answer{Keep: choice.Rebuild.Keep}}})
-	if err != nil || len(plan.Doubts) > 0 {
-		l.t.Fatalf("after the side run, the plan is %+v, %v", plan, err)
+	return l.play(codes)
+}
+
+// planRetry returns the plan for a retry that must be possible.
+func (l *lab) planRetry(id string, r Retry) *Plan {
+	l.t.Helper()
+	plan, err := l.planner().Run(l.Store.Read().Run(id), r)
+	if err != nil {
+		l.t.Fatal(err)
+	}
+	return plan
+}
+
+// rebuild does what the command of such a choice does, and returns the shards that ran.
+func (l *lab) rebuild(choice model.Choice) string {
+	l.t.Helper()
+	ran := l.runSide(choice, nil)
+	plan := l.planRetry(choice.RunID, Retry{Rebuilt: true})
+	if len(plan.Doubts) > 0 {
+		l.t.Fatalf("after the side run, the doubts are %+v", plan.Doubts)
 	}
 	l.Do(model.OpRetryRunWithOptions, plan.Resume)
 	return ran + " " + l.play(nil)

@@ -47,6 +47,9 @@ func notDone(key model.JobKey) error {
 // PartOfRun plans to repeat a part of the work of a run, with the job's current version. source is nil if that run has succeeded
 // and has left memory.
 func (p *Planner) PartOfRun(key model.JobKey, source *model.Run, part Part) (*fsm.PlannedPart, error) {
+	if source != nil && source.MarksDone() { // it has no results
+		source = nil
+	}
 	planned, err := p.part(key, source, part.RunPart)
 	if err == nil && source != nil {
 		planned.Side = source.Side

@@ -35,8 +35,10 @@ func (p *Planner) checkResults(key model.JobKey, source *model.Run, part Part) e
 		return resultsError(key, p.text("the run would get an empty workspace, without the files of task %s", listed), inWorkspace[0].Name, false)
 	}
 	origin := p.wholeRunOf(source)
-	if cleanup, undone := p.cleanupAfter(origin, tasks, kept); cleanup != "" {
-		return resultsError(key, p.text("task %s has run after task %s, and may have undone its work", cleanup, undone), undone, false)
+	for _, run := range p.runsWithResultsOf(origin) {
+		if cleanup, undone := p.cleanupAfter(run, tasks, kept); cleanup != "" {
+			return resultsError(key, p.text("task %s has run after task %s, and may have undone its work", cleanup, undone), undone, false)
+		}
 	}
 	if spec.MakeUp == model.MakeUpKeep {
 		return nil
@@ -57,6 +59,20 @@ func (p *Planner) wholeRunOf(run *model.Run) *model.Run {
 		run = p.View.Run(run.Part.Source)
 	}
 	return run
+}
+
+// runsWithResultsOf returns a whole run, which may be nil, followed by the parts that have used its results.
+func (p *Planner) runsWithResultsOf(whole *model.Run) []*model.Run {
+	runs := []*model.Run{whole}
+	if whole == nil {
+		return runs
+	}
+	for _, run := range p.startedRuns(whole.JobKey()) {
+		if run.Part != nil && p.wholeRunOf(run) == whole {
+			runs = append(runs, run)
+		}
+	}
+	return runs
 }
 
 // cleanupAfter returns a cleanup that has run after one of the kept tasks, and that task. If run is nil, any cleanup that also

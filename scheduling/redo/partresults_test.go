@@ -102,3 +102,20 @@ func TestAFailedPartIsAskedAboutAfterAnotherRun(t *testing.T) {
 		t.Errorf("the question of the retry is %+v", q)
 	}
 }
+
+func TestACleanupInAPartCountsForLaterParts(t *testing.T) {
+	l := newLab(t, append(pipeline(), cleanup(model.RunIfAnyFailed))...)
+	l.change(func(s *model.JobSpec) { s.MakeUp = model.MakeUpKeep })
+	l.night(nil)
+	part := model.RunPart{Tasks: []string{"load"}}
+	id, err := l.startSide(part)
+	if ran := l.play(loadFails); err != nil || ran != "load cleanup" {
+		t.Fatalf("the part runs %q: %v", ran, err)
+	}
+	if _, err := l.startSide(part); err == nil {
+		t.Error("a further part is accepted")
+	}
+	if plan := l.planRetry(id, Retry{}); summary(plan) != model.DoubtCleanup {
+		t.Errorf("the plan of its retry is %s", summary(plan))
+	}
+}

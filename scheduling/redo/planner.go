@@ -15,8 +15,9 @@ type Planner struct {
 	// Text translates and fills in a format. It may be nil.
 	Text func(format string, args ...any) string
 
-	// started caches the result of startedRuns.
+	// started and marked cache the results of startedRuns and markedTimes.
 	started map[model.JobKey][]*model.Run
+	marked  map[model.JobKey]map[model.Time]bool
 }
 
 // Request holds the options of a request, and the facts that only its caller can look up.
@@ -39,8 +40,9 @@ type Plan struct {
 	Notes []model.Doubt
 	// Covered is set if a later run has done the work, so that nothing is left to do.
 	Covered bool
-	// MarksDone is set if the time is marked as done, so that nothing runs.
+	// MarksDone is set if the time is marked as done, so that nothing runs. Refusal explains why that is not possible.
 	MarksDone bool
+	Refusal   string
 	// Resume continues the run that has done a part of the work. It is nil if the work gets a new run.
 	Resume *fsm.RetryRunWithOptions
 	// Basis is set if the plan holds only while no other run of the job takes place.

@@ -42,10 +42,7 @@ func (p *Planner) AskAboutRun(plan *Plan) *model.Question {
 		if flags[0] == "--latest" {
 			return retryCommand(plan.run.ID, false, flags)
 		}
-		if retry.MarkUnstarted {
-			flags = append([]string{"--mark-unstarted"}, flags...)
-		}
-		return retryCommand(plan.run.ID, a.updates, append(flagForEach("--mark-done", retry.MarkDone), flags...))
+		return retryCommand(plan.run.ID, a.updates, append(markFlags(retry.MarkDone, retry.MarkUnstarted), flags...))
 	}
 	a.doneCommand = func(span model.Range) string {
 		return input.ShellWords("rota", "heal", plan.Job.String(), "--undone", "--from", span.From.Seconds(), "--to", span.To.Seconds(), "--mark-done", "--yes")
@@ -245,8 +242,11 @@ func (a *questioner) offerRetry() {
 // offerRebuild offers to rebuild the results for the first time that allows it.
 func (a *questioner) offerRebuild() {
 	for _, plan := range a.plans[:min(len(a.plans), maxTried)] {
-		update := a.updates && plan.run != nil && a.p.View.Job(plan.Job).Version != plan.run.Version
-		if choice := a.p.rebuildFor(plan, update); choice != nil {
+		retry := Retry{Update: a.updates && plan.run != nil && a.p.View.Job(plan.Job).Version != plan.run.Version}
+		if plan.Resume != nil {
+			retry.MarkDone, retry.MarkUnstarted = plan.Resume.MarkDone, plan.Resume.MarkUnstarted
+		}
+		if choice := a.p.rebuildFor(plan, retry); choice != nil {
 			a.add(*choice)
 			return
 		}
@@ -273,6 +273,7 @@ func (a *questioner) offerDone() {
 			choice.MakeUp = model.MakeUpNextRun
 		}
 	}
+	plans = firstSequence(plans, func(plan *Plan) bool { return p.whyNotMarked(*plan.time) == "" })
 	if len(plans) == 0 || !p.View.Settings().Supports(model.FeaturePlannedRedo) {
 		return
 	}
@@ -283,8 +284,8 @@ func (a *questioner) offerDone() {
 		last := plans[len(plans)-1].time.Due.Time
 		choice.Text = p.text("Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.", len(plans), choice.Range.From.Seconds(), last.Seconds(), unless)
 	}
-	if fsm.First(p.View.Followers(a.q.JobKey)) != nil {
-		choice.Text += p.text(" No follower starts. A further heal lists the times that followers lack.")
+	if fsm.StartsOtherJobs(p.View, spec) {
+		choice.Text += p.text(" It starts no other job. A further heal lists the times that followers lack.")
 	}
 	a.add(choice)
 }
@@ -348,6 +349,14 @@ func retryCommand(run string, update bool, flags []string) string {
 		words = append(words, "--update")
 	}
 	return input.ShellWords(append(words, flags...)...)
+}
+
+func markFlags(tasks []string, unstarted bool) []string {
+	flags := flagForEach("--mark-done", tasks)
+	if unstarted {
+		flags = append(flags, "--mark-unstarted")
+	}
+	return flags
 }
 
 func flagForEach(flag string, values []string) (words []string) {

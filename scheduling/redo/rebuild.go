@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -34,10 +35,10 @@ func (s *resumption) planRebuild(tasks, kept []*model.Task) {
 }
 
 // planUpstreamRebuild offers to rebuild the results of another job's run, which may be nil. It replaces any other offer, because
-// the tasks of the plan's own job may need those results too.
+// the tasks of the plan's own job may need those results too. It offers nothing while other work would get the old results.
 func (p *Planner) planUpstreamRebuild(plan *Plan, source *model.Run) {
 	plan.rebuild = nil
-	if source == nil || source.Namespace != plan.Job.Namespace {
+	if source == nil || source.Namespace != plan.Job.Namespace || p.hasWaitingReader(source.JobKey()) {
 		return
 	}
 	plan.rebuild = &rebuild{source: source}
@@ -46,6 +47,26 @@ func (p *Planner) planUpstreamRebuild(plan *Plan, source *model.Run) {
 			plan.rebuild.tasks = append(plan.rebuild.tasks, rt.Name)
 		}
 	}
+}
+
+func doSameWork(a, b *model.Run) bool {
+	return a.RunTime() == b.RunTime() && maps.Equal(a.Params, b.Params)
+}
+
+// rebuildOf returns the latest side run that has repeated some tasks of a run since its end. It returns nil if there is none, or
+// if one of its tasks has not done its work.
+func (p *Planner) rebuildOf(run *model.Run) *model.Run {
+	for _, side := range p.startedRuns(run.JobKey()) {
+		if !side.Side || side.Part == nil || side.CreateIndex < run.ModifyIndex || !doSameWork(side, run) {
+			continue
+		}
+		isLeftUndone := func(name string) bool { return !p.View.Task(side.ID, name).DidWork() }
+		if side.State != model.RunSucceeded || slices.ContainsFunc(side.Part.Tasks, isLeftUndone) {
+			return nil
+		}
+		return side
+	}
+	return nil
 }
 
 // canRun reports whether "rota run --time" would accept the side run, and would give its tasks the values that they had.
@@ -63,27 +84,25 @@ func (r *rebuild) canRun(p *Planner) bool {
 }
 
 // rebuildFor returns the answer that rebuilds the results of a plan and then retries its run, or nil.
-func (p *Planner) rebuildFor(plan *Plan, update bool) *model.Choice {
+func (p *Planner) rebuildFor(plan *Plan, retry Retry) *model.Choice {
 	r, run := plan.rebuild, plan.run
 	if r == nil || run == nil || len(plan.Without(model.DoubtOtherRun, model.DoubtUpstream)) > 0 || !r.canRun(p) {
 		return nil
 	}
-	if _, err := p.Run(run, Retry{Update: update}); err != nil {
+	if _, err := p.Run(run, retry); err != nil {
 		return nil
 	}
-	side := &model.Rebuild{Job: r.source.Job, Time: r.source.RunTime(), Keep: r.source == run}
+	side := &model.Rebuild{Job: r.source.Job, Time: r.source.RunTime()}
 	listed := model.Few(r.tasks, maxNamedTasks)
-	text := p.text("Run task %s of job %s for %s again, as a side run that starts no follower, and then continue run %s. This is wrong if a listed task must not run twice.",
+	text := p.text("Run task %s of job %s for %s again, without starting followers, and then continue run %s. This is wrong if it must not run twice, or if its current results are still needed.",
 		listed, side.Job, side.Time.Seconds(), run.ID)
-	var flags []string
-	if side.Keep {
-		flags = []string{"--keep"}
+	if r.source == run {
 		text = p.text("Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.",
 			listed, side.Time.Seconds(), run.ID)
 	}
 	start := slices.Concat([]string{"rota", "run", r.source.JobKey().String(), "--time", side.Time.Seconds()}, flagForEach("--task", r.tasks), []string{"--wait"})
 	return &model.Choice{
 		Answer: model.ChoiceRebuild, Tasks: r.tasks, RunID: run.ID, Rebuild: side, Text: text,
-		Command: input.ShellWords(start...) + " && " + retryCommand(run.ID, update, flags),
+		Command: input.ShellWords(start...) + " && " + retryCommand(run.ID, retry.Update, append(markFlags(retry.MarkDone, retry.MarkUnstarted), "--rebuilt", "--wait")),
 	}
 }

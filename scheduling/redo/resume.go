@@ -28,6 +28,8 @@ type resumption struct {
 	rows    map[string]*model.RunTask
 	// repeatable has the tasks that run again because their loads get new values.
 	repeatable map[string]bool
+	// isRebuilt is set if the request relies on a side run that is still the job's latest run.
+	isRebuilt bool
 }
 
 // resume returns the unsettled plan to continue a run.
@@ -57,7 +59,7 @@ func (p *Planner) resume(run *model.Run, r Retry) (*Plan, error) {
 	s.doubtDefaults()
 	p.doubtGoneParams(s.plan, version.Spec())
 	p.doubtLoads(s.plan, run, version, s.runs)
-	p.doubtUpstreams(s.plan, run, version)
+	p.doubtUpstreams(s.plan, run, version, r.Rebuilt)
 	p.doubtLateSuccess(s.plan, s.runs)
 	p.doubtChosenNodes(s.plan, s.runs)
 	if !slices.ContainsFunc(p.View.SkippedOwed(run), func(name string) bool { return slices.Contains(r.MarkDone, name) }) {
@@ -117,7 +119,11 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 	}
 	names := namesOf(kept)
 	listed := model.Few(names, maxNamedTasks)
-	text := p.otherRunSince(s.run, since, names)
+	author := s.run
+	if side := p.rebuildOf(s.run); side != nil && s.Rebuilt {
+		author, since = side, side.StartedAt
+	}
+	text := p.otherRunSince(author, since, names)
 	if text == "" && s.Preceded {
 		text = p.text("the run for an earlier time goes first, and may replace the results of task %s", listed)
 	}
@@ -125,7 +131,7 @@ func (s *resumption) doubtKeptResults(tasks []*model.Task, newWorkspace string) 
 		s.plan.doubt(model.DoubtOtherRun, text, nearest...)
 		s.planRebuild(tasks, kept)
 	} else {
-		s.plan.Basis = p.basisOf(s.run)
+		s.plan.Basis, s.isRebuilt = p.basisOf(s.run), author != s.run
 	}
 	if newWorkspace != "" {
 		s.plan.doubt(model.DoubtOutdated, p.text("the run would get an empty workspace, without the files of task %s", listed), names[0])
@@ -189,7 +195,7 @@ func (s *resumption) doubtCleanups(tasks []*model.Task) {
 		if kept := keptBefore[t.Name]; kept != "" && mayCleanUp(t) && isReopened && rt != nil && rt.StartedAt != 0 {
 			s.plan.doubt(model.DoubtCleanup, s.p.text("task %s has run after the failure, and may have undone the work of task %s", t.Name, kept), kept)
 			s.repeatable[t.Name] = true // one doubt is enough
-		} else if kept == "" && s.keepsResult(t) && s.p.View.TaskHasDoneWork(s.run, rt) {
+		} else if kept == "" && s.keepsResult(t) && (rt.Omitted != "" || s.p.View.TaskHasDoneWork(s.run, rt)) {
 			keptBefore[t.Name] = t.Name
 		}
 	}
@@ -252,6 +258,9 @@ func (s *resumption) doubtsOfCalled(child *model.Run) []model.Doubt {
 	plan.settle(model.Answer{}, p.View.LatestVersion(child.JobKey()).Spec().MakeUp)
 	if plan.Basis != nil { // another run of the caller would call that job too
 		s.plan.Basis = p.basisOf(s.run)
+	}
+	if s.isRebuilt { // the person has named all results that were lost
+		return plan.Without(model.DoubtOtherRun, model.DoubtUpstream)
 	}
 	return plan.Doubts
 }

@@ -14,6 +14,8 @@ type Retry struct {
 	Update        bool
 	MarkDone      []string
 	MarkUnstarted bool
+	// Rebuilt accepts the results that a side run has written again, unless another run has started since.
+	Rebuilt bool
 }
 
 // Command returns the command that does exactly what the request says, without regard to any doubt.

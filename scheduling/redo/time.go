@@ -24,12 +24,12 @@ type Time struct {
 // MakeUp plans the work that a time lacks, as heal does. It resumes the run that has done a part of that work with the job's
 // current version, and otherwise starts a new run. The job must exist.
 func (p *Planner) MakeUp(t Time, r Request) *Plan {
-	return planTime(t, r, func(r Request) *Plan { return p.makeUp(t, r) })
+	return p.planTime(t, r, func(r Request) *Plan { return p.makeUp(t, r) })
 }
 
 // NewRun plans a run of every task for a time, as "rota run --time" and backfill do. params are the given parameters.
 func (p *Planner) NewRun(t Time, params map[string]string, r Request) *Plan {
-	return planTime(t, r, func(r Request) *Plan {
+	return p.planTime(t, r, func(r Request) *Plan {
 		plan := p.newRun(t, params, r)
 		plan.settle(r.Answer, p.View.LatestVersion(t.Job).Spec().MakeUp)
 		return plan
@@ -37,9 +37,10 @@ func (p *Planner) NewRun(t Time, params map[string]string, r Request) *Plan {
 }
 
 // planTime returns the plan for a request about a time, and lets it find the plans for other answers.
-func planTime(t Time, r Request, planFor func(Request) *Plan) *Plan {
+func (p *Planner) planTime(t Time, r Request, planFor func(Request) *Plan) *Plan {
 	if r.Done {
-		return &Plan{Job: t.Job, MarksDone: true}
+		refusal := p.whyNotMarked(t)
+		return &Plan{Job: t.Job, MarksDone: refusal == "", Refusal: refusal}
 	}
 	plan := planFor(r)
 	plan.time = &t
@@ -48,6 +49,22 @@ func planTime(t Time, r Request, planFor func(Request) *Plan) *Plan {
 		return planFor(r)
 	}
 	return plan
+}
+
+// whyNotMarked explains why a time cannot be marked as done, or returns "". Jobs that wait for that time would continue, so a
+// mark must not stand in for an approval.
+func (p *Planner) whyNotMarked(t Time) string {
+	spec, run := p.View.LatestVersion(t.Job).Spec(), fsm.LatestRun(t.Row, t.Requested).RunID
+	for i := range spec.Tasks {
+		task := &spec.Tasks[i]
+		if rt := p.View.Task(run, task.Name); rt != nil && rt.State == model.TaskSucceeded {
+			continue
+		}
+		if task.IsApproval() || fsm.GuardsWithApproval(p.View, t.Job.Namespace, task) {
+			return p.text("a time cannot be marked as done unless the approval in task %s was given for it", task.Name)
+		}
+	}
+	return ""
 }
 
 func (p *Planner) makeUp(t Time, r Request) *Plan {
@@ -148,11 +165,13 @@ func (p *Planner) newRun(t Time, params map[string]string, r Request) *Plan {
 	}
 	p.doubtDoneWork(plan, t, latest)
 	p.doubtUnknown(plan, r.Unknown)
-	if plan.run == nil && latest.RunID != "" {
-		p.doubtUpstreams(plan, followerRunOf(t, current), current)
-	}
-	if plan.run != nil {
-		p.doubtUpstreams(plan, plan.run, current)
+	switch {
+	case latest.RunID == "":
+		p.doubtMarkedUpstreams(plan, followerRunOf(t, current), current)
+	case plan.run == nil:
+		p.doubtUpstreams(plan, followerRunOf(t, current), current, false)
+	default:
+		p.doubtUpstreams(plan, plan.run, current, false)
 		p.doubtSkipped(plan)
 		p.doubtLateSuccess(plan, nil)
 		p.doubtChosenNodes(plan, nil)
@@ -200,12 +219,18 @@ func (p *Planner) Queued(b *model.Backfill) *fsm.DecideQueuedTime {
 	}
 	cmd := &fsm.DecideQueuedTime{At: p.Now, Job: key, Time: b.Time, Version: p.View.Job(key).Version, Latest: fsm.LatestRun(p.View.Fire(key, b.Time), b)}
 	if b.MarksDone() {
-		cmd.Part = &fsm.PlannedPart{}
+		cmd.Drop = p.whyNotMarked(t) != ""
+		if !cmd.Drop {
+			cmd.Part = &fsm.PlannedPart{}
+		}
 		return cmd
 	}
 	if b.RepeatsPart() {
 		cmd.Part = p.queuedPart(t, b)
 		cmd.Drop = cmd.Part == nil
+		return cmd
+	}
+	if b.Again || b.Given != nil { // the request has asked for a new run
 		return cmd
 	}
 	plan := p.makeUp(t, Request{Answer: *cmp.Or(b.Answer, &model.Answer{})})

@@ -1,9 +1,6 @@
 package redo
 
 import (
-	"cmp"
-	"maps"
-	"math"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -12,7 +9,7 @@ import (
 // A run that follows or waits for another job relies on that job's results, as a task relies on those of its ancestors. This
 // file has the doubt about such results.
 
-// followerRunOf returns a stand-in for a run that has left memory, with the fields that doubtUpstreams reads.
+// followerRunOf returns a stand-in for the run of a time that has none in memory, with the fields that doubtUpstreams reads.
 func followerRunOf(t Time, version *model.JobVersion) *model.Run {
 	run := &model.Run{Namespace: t.Job.Namespace, Job: t.Job.Name, Version: version.Version, For: t.Due.Time, Jitter: t.Due.Jitter}
 	if t.Row != nil && t.Row.Upstream != nil {
@@ -22,44 +19,79 @@ func followerRunOf(t Time, version *model.JobVersion) *model.Run {
 	return run
 }
 
-// doubtUpstreams adds a doubt if a job that a run has followed or waited for has since run for another time. Any make_up of the
-// run's job answers it, and so does make_up = "keep" in the other job.
-func (p *Planner) doubtUpstreams(plan *Plan, run *model.Run, version *model.JobVersion) {
-	if p.View.LatestVersion(plan.Job).Spec().MakeUp != "" {
+// doubtUpstreams adds a doubt if a job that a run has followed or waited for has since run for another time. rebuilt is as
+// in [Retry].
+func (p *Planner) doubtUpstreams(plan *Plan, run *model.Run, version *model.JobVersion, rebuilt bool) {
+	if p.doubtMarkedUpstreams(plan, run, version) {
 		return
 	}
 	for _, u := range p.upstreamsOf(run, version) {
-		other := p.View.UpstreamVersion(run.Namespace, u.name)
-		if other == nil || other.JobKey() == plan.Job || other.Spec().MakeUp == model.MakeUpKeep {
-			continue
-		}
-		if source, isReplaced := p.resultsOf(other.JobKey(), run.RunTime(), u.since); isReplaced {
-			plan.doubt(model.DoubtUpstream, p.text("job %s has run again since, and may have replaced the results that this job reads", u.name))
+		source := p.successOf(u.key, run.RunTime(), u.since)
+		if p.isReplaced(u, source) && (!rebuilt || source == nil || !p.isRebuilt(source)) {
+			plan.doubt(model.DoubtUpstream, p.text("job %s has run again since, and may have replaced the results that this job reads", u.key.NameIn(run.Namespace)))
 			p.planUpstreamRebuild(plan, source)
 			return
 		}
 	}
 }
 
+// doubtMarkedUpstreams adds a doubt if a job that a run follows or waits for was only marked as done for its time. It reports
+// whether it has.
+func (p *Planner) doubtMarkedUpstreams(plan *Plan, run *model.Run, version *model.JobVersion) bool {
+	for _, u := range p.upstreamsOf(run, version) {
+		if p.markedTimes(u.key)[run.RunTime()] {
+			plan.doubt(model.DoubtUpstream, p.text("job %s was only marked as done, so the results that this job reads may be those of another time", u.key.NameIn(run.Namespace)))
+			plan.rebuild = nil
+			return true
+		}
+	}
+	return false
+}
+
+// markedTimes returns the values of run.time for which the latest success of a job is a mark.
+func (p *Planner) markedTimes(key model.JobKey) map[model.Time]bool {
+	if p.marked == nil {
+		p.marked = map[model.JobKey]map[model.Time]bool{}
+	}
+	if p.marked[key] == nil {
+		p.marked[key] = map[model.Time]bool{}
+		for run := range p.View.Whole().Runs(key) {
+			if run.ReachesFollowers() {
+				p.marked[key][run.RunTime()] = run.MarksDone()
+			}
+		}
+	}
+	return p.marked[key]
+}
+
 // upstream is a job whose results a run relies on.
 type upstream struct {
-	// name is written as in the run's job.
-	name string
+	key model.JobKey
 	// since is when the run was allowed to proceed, or 0 if it never was.
 	since model.Time
 }
 
+// upstreamsOf returns the jobs that a run follows or waits for. It leaves out those about which nothing is asked: all of them if
+// the run's job has any make_up, and those that have make_up = "keep".
 func (p *Planner) upstreamsOf(run *model.Run, version *model.JobVersion) (found []upstream) {
+	if p.View.LatestVersion(run.JobKey()).Spec().MakeUp != "" {
+		return nil
+	}
+	add := func(name string, since model.Time) {
+		if other := p.View.UpstreamVersion(run.Namespace, name); other != nil && other.JobKey() != run.JobKey() && other.Spec().MakeUp != model.MakeUpKeep {
+			found = append(found, upstream{other.JobKey(), since})
+		}
+	}
 	if run.FollowedAt != 0 {
 		due := run.CreatedAt
 		if row := p.View.Fire(run.JobKey(), run.FollowedAt); row != nil {
 			due = row.DueAt()
 		}
 		for _, name := range version.Spec().After {
-			found = append(found, upstream{name, due})
+			add(name, due)
 		}
-		if starter := p.View.Run(run.UpstreamRunID); starter != nil && len(found) == 0 { // a notify block has started the run
-			found = append(found, upstream{starter.JobKey().NameIn(run.Namespace), due})
+		if starter := p.View.Run(run.UpstreamRunID); starter != nil && len(version.Spec().After) == 0 { // a notify block has started the run
+			add(starter.JobKey().NameIn(run.Namespace), due)
 		}
 	}
 	for i := 0; version.Outline().UsesJobs && i < len(version.Spec().Tasks); i++ {
@@ -67,38 +99,49 @@ func (p *Planner) upstreamsOf(run *model.Run, version *model.JobVersion) (found 
 		if !t.AwaitsRun() {
 			continue
 		}
-		u := upstream{name: t.Other.Job}
+		var since model.Time
 		if rt := p.View.Task(run.ID, t.Name); rt != nil && rt.State == model.TaskSucceeded {
-			u.since = rt.EndedAt
+			since = rt.EndedAt
 		}
-		found = append(found, u)
+		add(t.Other.Job, since)
 	}
 	return found
 }
 
-// resultsOf returns the success of a job that a run relies on, and reports whether another run may have replaced its results.
-// That success is the one for the given run.time, or else the last one before since. It is nil if memory has neither.
-func (p *Planner) resultsOf(key model.JobKey, runTime, since model.Time) (source *model.Run, isReplaced bool) {
-	runs := p.startedRuns(key)
-	if len(runs) == 0 {
-		return nil, false
-	}
-	activeUntil := func(r *model.Run) model.Time { return cmp.Or(r.EndedAt, math.MaxInt64) }
-	latest := slices.MaxFunc(runs, func(a, b *model.Run) int { return cmp.Compare(activeUntil(a), activeUntil(b)) })
-	for _, r := range runs {
-		if !r.DidRegularWork() {
-			continue
-		}
-		if r.RunTime() == runTime {
-			source = r
-			break
-		}
-		if r.EndedAt <= since && (source == nil || r.EndedAt > source.EndedAt) {
+// successOf returns the success of all tasks of a job for a run.time, or else the last one before since. It returns nil if
+// memory has neither.
+func (p *Planner) successOf(key model.JobKey, runTime, since model.Time) (source *model.Run) {
+	for _, r := range p.startedRuns(key) {
+		switch {
+		case !r.DidRegularWork() || r.Part != nil:
+		case r.RunTime() == runTime:
+			return r
+		case r.EndedAt <= since && (source == nil || r.EndedAt > source.EndedAt):
 			source = r
 		}
 	}
-	if source == nil {
-		return nil, since != 0 && activeUntil(latest) > since
+	return source
+}
+
+// isReplaced reports whether another run may have replaced the results of an upstream job's success, which may be nil. A
+// successful repetition of some of its tasks does not.
+func (p *Planner) isReplaced(u upstream, source *model.Run) bool {
+	for run := range p.View.Whole().ActiveRuns(u.key) {
+		if source != nil && run.MakesUp() && !doSameWork(run, source) { // it may be about to start
+			return true
+		}
 	}
-	return source, latest.State != model.RunSucceeded || latest.RunTime() != source.RunTime() || !maps.Equal(latest.Params, source.Params)
+	return slices.ContainsFunc(p.startedRuns(u.key), func(other *model.Run) bool {
+		if source == nil {
+			return u.since != 0 && (!other.State.Ended() || other.EndedAt > u.since)
+		}
+		isLater := !other.State.Ended() || other.EndedAt > source.EndedAt
+		return isLater && (other.State != model.RunSucceeded || !doSameWork(other, source))
+	})
+}
+
+// isRebuilt reports whether a side run has written the results of a run again, and no other run has been active since.
+func (p *Planner) isRebuilt(source *model.Run) bool {
+	side := p.rebuildOf(source)
+	return side != nil && !p.isReplaced(upstream{key: source.JobKey()}, side)
 }

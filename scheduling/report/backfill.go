@@ -150,6 +150,7 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	if err != nil {
 		return nil, err
 	}
+	selected := len(job.Times)
 	if req.Again && len(req.Answer.FromTasks) > 0 {
 		if err := cmp.Or(s.LatestVersion(key).CheckTasks(req.Answer.FromTasks), s.keepTimesOfPart(job, req)); err != nil {
 			return nil, err
@@ -159,6 +160,7 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 		pastState: &pastState{state: s, memory: s, knowsRestore: map[model.JobKey]bool{}}, MakeUpRequest: req, verb: "backfill",
 		redo: s.RedoPlanner(), plan: pastTimesByJob{key: job}, found: map[model.JobKey][]undoneTime{},
 	}
+	notDone := selected - len(job.Times)
 	job.Times = slices.DeleteFunc(job.Times, func(t fsm.BackfillTime) bool {
 		row, b := cmp.Or(s.Fire(key, t.Time), s.Fire(key, t.Row)), s.Backfill(key, t.Time)
 		hasRun := row != nil && !row.Healable() || b != nil && (b.Queued || b.Counted().RunID != "")
@@ -169,6 +171,7 @@ func (s *State) ToBackfill(req MakeUpRequest, parallel int) (*MakeUps, error) {
 	})
 	plan, err := p.finish(nil, false)
 	if err == nil && req.Again {
+		plan.Undecided += notDone
 		s.limitWindows(job, req)
 	}
 	return plan, err

@@ -138,7 +138,7 @@ func (p *makeUpPlanner) planJob(key model.JobKey) {
 		switch {
 		case t.plan.Covered:
 			job.Covered++
-		case len(t.plan.Doubts) > 0:
+		case len(t.plan.Doubts) > 0 || t.plan.Refusal != "":
 			job.LeftOut, p.leftOut = job.LeftOut+1, append(p.leftOut, t)
 		default:
 			job.Times, p.taken = append(job.Times, t.BackfillTime), append(p.taken, t)
@@ -176,7 +176,9 @@ func (p *makeUpPlanner) command(key model.JobKey, span model.Range, answer []str
 		words = append(words, "--node", p.Node)
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Params)) {
-		words = append(words, "--param", name+"="+p.Params[name])
+		if !slices.Contains(answer, "--mark-done") { // a mark takes no params
+			words = append(words, "--param", name+"="+p.Params[name])
+		}
 	}
 	if words = append(words, answer...); slices.Contains(p.flags, "--undone") {
 		words = append(words, "--yes")
@@ -186,7 +188,7 @@ func (p *makeUpPlanner) command(key model.JobKey, span model.Range, answer []str
 
 func (p *makeUpPlanner) describe(t undoneTime) api.UndoneTime {
 	u := p.state.describeUndone(t)
-	u.Resumes, u.MarksDone = t.plan.Resume != nil, t.plan.MarksDone
+	u.Resumes, u.MarksDone, u.LeftOut = t.plan.Resume != nil, t.plan.MarksDone, t.plan.Refusal
 	if len(t.plan.Doubts) == 0 {
 		return u
 	}
@@ -195,4 +197,12 @@ func (p *makeUpPlanner) describe(t undoneTime) api.UndoneTime {
 		u.Fix = retry.Command
 	}
 	return u
+}
+
+// WhyQueueIsBlocked explains why the queued times of a job do not start, or returns "" if they only wait for their turn.
+func (s *State) WhyQueueIsBlocked(key model.JobKey) string {
+	if b := fsm.TimeToPlan(s.View, key); b != nil {
+		return s.RedoPlanner().WhyQueuedTimeWaits(b)
+	}
+	return s.BackfillsBlocked(key)
 }

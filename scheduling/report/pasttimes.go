@@ -90,7 +90,12 @@ func (s *State) ArchivedSince(job model.JobKey, from model.Time, limit int) []*m
 		return nil
 	}
 	runs := new(pastState).readRuns(s.archived().WithReplaced(), []model.JobKey{job}, model.Range{From: from}, nil, limit)
-	return slices.DeleteFunc(runs, func(r *model.Run) bool { return s.Run(r.ID) != nil && s.Run(r.ID).EndedAt >= r.EndedAt })
+	succeeded := map[string]bool{} // a restore can bring back a success, which is then archived again
+	return slices.DeleteFunc(runs, func(r *model.Run) bool {
+		isRepeated := succeeded[r.ID]
+		succeeded[r.ID] = isRepeated || r.State == model.RunSucceeded
+		return isRepeated || s.Run(r.ID) != nil && s.Run(r.ID).EndedAt >= r.EndedAt
+	})
 }
 
 // readReplacedRuns is readRuns for the runs that have ended between a backup and its restore, and not before from.

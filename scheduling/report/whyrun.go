@@ -60,6 +60,9 @@ func (e *explanation) explainRun(r *model.Run) {
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.ActiveFrom(), e.state.Now), name)
 		e.progressOfRun(r)
+	case r.MarksDone() && r.State == model.RunSucceeded:
+		e.verdict(state, "was marked as done: %s", name)
+		e.failure(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
 		e.failure(r)

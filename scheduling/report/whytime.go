@@ -209,7 +209,7 @@ func (e *explanation) madeUp(b *model.Backfill) {
 
 // blockedBackfills reports why the queued times of the job cannot start, if that is so.
 func (e *explanation) blockedBackfills() {
-	if why := e.state.BackfillsBlocked(e.job.Key); why != "" {
+	if why := e.state.WhyQueueIsBlocked(e.job.Key); why != "" {
 		e.line("The backfill queue is blocked, because %s", why)
 	}
 }

@@ -96,6 +96,9 @@ type RetryRun struct {
 	// request is refused with the reason needs_answer, and the plan of the retry has the question. For a new run of some tasks,
 	// it has the same meaning as in a request to start one.
 	Keep bool `json:"keep,omitempty"`
+	// Rebuilt declares that the latest side run for the run's time has written the results that the run needs again. Unlike
+	// keep, it holds only if that side run has done its work, and no other run has started since.
+	Rebuilt bool `json:"rebuilt,omitempty"`
 	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. If the
 	// run has succeeded, they run in a new run of the job's current version, which the response has. It cannot be combined
 	// with latest.

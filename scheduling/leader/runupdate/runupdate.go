@@ -76,7 +76,7 @@ func plan(v *fsm.View, sealed *model.Run, now *model.JobSpec) (*fsm.RunUpdate, e
 	}
 	updated := *run
 	updated.Selection = u.Selection
-	u.Side = v.WouldBeSideRun(&updated, now, u.Params, u.Schedules)
+	u.Side = wouldBeSideRun(v, &updated, now, u.Params, u.Schedules)
 	switch {
 	case u.Side == run.Side || run.InheritsNodes:
 		return u, nil
@@ -184,4 +184,14 @@ func selectionOf(v *fsm.View, run *model.Run, old, now *model.JobSpec) (*model.R
 		return nil, fmt.Errorf("run %s, which it follows, was limited to %s, but %s"+startAnew, run.UpstreamRunID, inherited, model.ProblemOf(err))
 	}
 	return selection, nil
+}
+
+// wouldBeSideRun reports whether a run that has not started would be a side run in a version of its job, with the given
+// parameters and those of the schedules due.
+func wouldBeSideRun(v *fsm.View, run *model.Run, spec *model.JobSpec, given map[string]string, due model.ScheduleSet) bool {
+	if caller := v.Run(run.UpstreamRunID); run.Caller != nil && caller != nil && caller.Side {
+		return true
+	}
+	isEvent := run.Trigger == model.TriggerCall || run.Trigger == model.TriggerNotify
+	return run.Selection != nil && spec.StartsByItself() || !isEvent && v.IsSideRequest(spec, given, due)
 }

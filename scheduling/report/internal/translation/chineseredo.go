@@ -63,16 +63,23 @@ var chineseRedo = Locale{
 		"将运行 %[2]s 的任务 %[1]s 视为已完成，只运行其余部分。除非该工作确已完成，且其余部分不需要它的文件，否则不应选择此项。",
 	"Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.": "" +
 		"接受运行 %s 跳过了任务 %s 及其后的任务。如果仍需要它们的工作，则不应选择此项。",
-	"Run task %s of job %s for %s again, as a side run that starts no follower, and then continue run %s. This is wrong if a listed task must not run twice.": "" +
-		"以不启动下游作业的旁路运行，针对 %[3]s 再次运行作业 %[2]s 的任务 %[1]s，然后继续运行 %[4]s。如果所列任务不能运行两次，则不应选择此项。",
+	"Run task %s of job %s for %s again, without starting followers, and then continue run %s. This is wrong if it must not run twice, or if its current results are still needed.": "" +
+		"以不启动下游作业的旁路运行，针对 %[3]s 再次运行作业 %[2]s 的任务 %[1]s，然后继续运行 %[4]s。如果它不能运行两次，或仍需要它当前的结果，则不应选择此项。",
 	"Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.": "" +
 		"只针对 %[2]s 再次运行任务 %[1]s，然后继续运行 %[3]s，不重复其他工作。如果所列任务不能运行两次，或其他任务的结果也已丢失，则不应选择此项。",
+
+	"job %s was only marked as done, so the results that this job reads may be those of another time": "作业 %s 只是被标记为已完成，因此本作业读取的结果可能属于其他时间",
+	"a time cannot be marked as done unless the approval in task %s was given for it":                 "除非任务 %s 中的审批已针对该时间通过，否则不能将其标记为已完成",
+	"was marked as done: %s": "已被标记为已完成：%s",
+
+	`job %s may still need the results of the previous run: the queue continues when it has finished, or if you set make_up = "keep"`: "" +
+		`作业 %s 可能仍需要上一次运行的结果；它结束后队列会继续，也可以设置 make_up = "keep"`,
 
 	"Mark %s as done, and run nothing. This is wrong unless %s.":                         "将 %s 标记为已完成，不运行任何任务。除非%s，否则不应选择此项。",
 	"Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.": "将从 %[2]s 到 %[3]s 的 %[1]d 个时间标记为已完成，不运行任何任务。除非%[4]s，否则不应选择此项。",
 	"all of that work has been done":                                                     "这些工作已全部完成",
 	"a later run has done all of that work, as a sync does":                              "之后的运行已完成全部这些工作（例如同步）",
-	" No follower starts. A further heal lists the times that followers lack.":           "下游作业不会启动；再次执行 heal 会列出下游作业缺少的时间。",
+	" It starts no other job. A further heal lists the times that followers lack.":       "它不会启动其他作业；再次执行 heal 会列出下游作业缺少的时间。",
 	" It also starts the jobs that follow this one, which may have done their work too.": "它还会启动下游作业，而这些作业可能也已完成其工作。",
 	" It is also wrong if the other job has replaced a result that this one reads.":      "如果另一个作业已替换本作业读取的结果，也不应选择此项。",
 	"job %s has run again since, and may have replaced the results that this job reads":  "此后作业 %s 再次运行过，可能已替换本作业读取的结果",

@@ -251,7 +251,7 @@ func ListBackfills(r *http.Request, s *report.State) (any, error) {
 		return nil, decode.BadToken(r.URL.Query().Get("page_token"))
 	}
 	var rows []api.BackfillState
-	blocked := s.BackfillsBlocked(job.Key)
+	blocked := s.WhyQueueIsBlocked(job.Key)
 	for b := range s.Backfills(job.Key, model.Time(after+1)) {
 		row := api.BackfillState{Backfill: *b}
 		if row.Queued {

@@ -65,7 +65,7 @@ func (a *API) planRetry(r *http.Request, body *api.RetryRun) (*model.RetryPlan, 
 	run := s.Run(id)
 	retry := redo.Retry{
 		Request: redo.Request{Answer: model.Answer{Keep: body.Keep, FromTasks: body.FromTasks}},
-		Update:  body.Update, MarkDone: body.MarkDone, MarkUnstarted: body.MarkUnstarted,
+		Update:  body.Update, Rebuilt: body.Rebuilt, MarkDone: body.MarkDone, MarkUnstarted: body.MarkUnstarted,
 	}
 	var steps *model.RetryPlan
 	plan, err := s.PlanRedo(run, retry)
@@ -138,8 +138,8 @@ func retryOptionsOf(r *http.Request) (*api.RetryRun, error) {
 	switch err := decode.Body(r, &body); {
 	case err != nil:
 		return nil, err
-	case body.Latest && (body.Update || len(body.FromTasks)+len(body.MarkDone) > 0):
-		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, from_tasks or mark_done")
+	case body.Latest && (body.Update || body.Rebuilt || len(body.FromTasks)+len(body.MarkDone) > 0):
+		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, rebuilt, from_tasks or mark_done")
 	case body.MarkUnstarted && len(body.MarkDone) == 0:
 		return nil, respond.BadRequest("mark_unstarted requires mark_done: name the task that has called the other job")
 	}

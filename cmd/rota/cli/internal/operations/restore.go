@@ -149,7 +149,7 @@ func undoneNote(r *model.RestoreResult, opt model.RestoreOptions) (text string) 
 		text += " First check whether they ran after the backup was made, then request them again with rota backfill JOB --again --from TIME --to TIME."
 	}
 	from := model.Earliest(r.UndoneFrom, r.CreatedAt) // a server of the previous release does not report it
-	return text + " To list the work that may not be done: " + (&model.Undone{From: from}).Command("--namespace '*'") + "."
+	return text + " To list the work that may not be done: " + (&model.Undone{From: from}).Command("--namespace '*'")
 }
 
 // madeByCluster reports whether a backup is known to come from the cluster that the client talks to.

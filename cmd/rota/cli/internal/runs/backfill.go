@@ -189,6 +189,9 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 		if done.From != 0 {
 			period = "from " + a.FormatTime(done.From) + " to " + a.FormatTime(done.To)
 		}
+		if cmd.Flags().Changed("mark-done") {
+			period += ", to be marked as done without running"
+		}
 		fmt.Fprintf(w, "%s %s %s.\n", verb, render.Count(done.Queued, "time"), period)
 		if other := done.LeftOut - done.Undecided; other > 0 {
 			fmt.Fprintf(w, "Left out %d: %s.\n", other, leftOut)

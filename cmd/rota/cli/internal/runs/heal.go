@@ -193,7 +193,7 @@ func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
 	fmt.Fprintf(w, "\nNot done, and left out until you decide what may run again: %s.\n", render.Count(done.Undecided, "time"))
 	for _, u := range undecided[:min(len(undecided), maxListedTimes)] {
 		fmt.Fprintf(w, "  %s for %s: %s\n", u.JobKey, a.FormatTime(u.Time), render.Clean(u.LeftOut))
-		if u.Fix != "" && len(undecided) > 1 { // a question names the first such command
+		if u.Fix != "" && u.NeedsParams && len(undecided) > 1 { // a question names the first such command
 			fmt.Fprintf(w, "    To settle only this time: %s\n", render.Clean(u.Fix))
 		}
 	}

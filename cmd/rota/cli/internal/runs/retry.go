@@ -33,7 +33,9 @@ called also continues with its current version. To use a parameter's new default
 --latest instead.
 
 If the results that would be kept may no longer hold, as after a cleanup or a later run, the
-command prints a question instead. Answer it with --keep, --from-task or --latest.
+command prints a question instead. Answer it with --keep, --from-task or --latest. To write a
+lost result again without repeating the work after it, use "rota run --time TIME --task TASK",
+and then --rebuilt. That asks again if another run has started in between.
 
 --from-task also repeats a task that succeeded, and every task that follows it. If the whole
 run has succeeded, those tasks run in a new run of the current version, which counts for the
@@ -104,6 +106,7 @@ func retryCommand(a *app.App) *cobra.Command {
 	flags := cmd.Flags()
 	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
 	flags.BoolVar(&o.Keep, "keep", false, "answer a question: keep what has succeeded, and run only the rest")
+	flags.BoolVar(&o.Rebuilt, "rebuilt", false, "answer a question: rely on the results that a side run for the same time has just written again")
 	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
 	flags.StringArrayVar(&o.MarkDone, "mark-done", nil, "let this `TASK` succeed without running, because its work was done by hand; may be repeated")
 	flags.BoolVar(&o.MarkUnstarted, "mark-unstarted", false, "let --mark-done also pass the steps of called runs that never ran")
@@ -115,9 +118,9 @@ func retryCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// plansTasks reports whether one of --update, --from-task, --mark-done and --dry-run is given.
+// plansTasks reports whether one of --update, --rebuilt, --from-task, --mark-done and --dry-run is given.
 func (o *retryOptions) plansTasks() bool {
-	return o.Update || len(o.FromTasks) > 0 || len(o.MarkDone) > 0 || o.dryRun
+	return o.Update || o.Rebuilt || len(o.FromTasks) > 0 || len(o.MarkDone) > 0 || o.dryRun
 }
 
 func (o *retryOptions) choosesShards() bool { return o.only.task != "" || len(o.only.shards) > 0 }
@@ -127,9 +130,9 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	case o.Latest && o.choosesShards():
 		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
 	case o.Latest && o.plansTasks():
-		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task, --mark-done or --dry-run")
+		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --rebuilt, --from-task, --mark-done or --dry-run")
 	case o.choosesShards() && o.plansTasks():
-		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task, --mark-done or --dry-run")
+		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --rebuilt, --from-task, --mark-done or --dry-run")
 	case o.dryRun && (o.watch.wait || o.watch.follow):
 		return app.Usagef(cmd, "--dry-run starts nothing, so it cannot be combined with --wait or --follow")
 	case slices.Contains(o.FromTasks, ""):

@@ -146,6 +146,9 @@ func runReason(r *model.Run, zone *time.Location) string {
 	if r.OmittedFailures > 0 {
 		reason += fmt.Sprintf("; further failed tasks: %d", r.OmittedFailures)
 	}
+	if r.MarksDone() {
+		reason = "marked as done"
+	}
 	if r.Command != "" {
 		reason = strings.TrimSuffix(r.Command+"; "+reason, "; ")
 	}

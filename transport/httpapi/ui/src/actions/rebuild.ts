@@ -32,13 +32,13 @@ interface Request extends Rebuild {
   tasks?: string[];
 }
 
-async function perform({ tasks, time, keep, ...job }: Request, id: string, options: RetryRun): Promise<Run> {
+async function perform({ tasks, time, ...job }: Request, id: string, options: RetryRun): Promise<Run> {
   const side = await starterOf(jobId(job))({ time, tasks });
   const names = { run: side.id, job: jobLabel(jobId(job)) };
   if (shownState(await ended(side).catch(() => side)) !== "succeeded")
     throw new ApiError(t("Side run {run} of job {job} has not succeeded, so nothing was retried.", names));
   try {
-    return await send<Run>("POST", runApi(id, "/retry"), { ...options, keep });
+    return await send<Run>("POST", runApi(id, "/retry"), { ...options, rebuilt: true });
   } catch (error) {
     // The next question may look like this one, and must not inherit the answer.
     for (const input of document.querySelectorAll<HTMLInputElement>(".question [value=rebuild]")) input.checked = false;
