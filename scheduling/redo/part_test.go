@@ -35,7 +35,7 @@ func (l *lab) repeatFrom(name string, codes map[string]int, runs ...*model.Run) 
 }
 
 func (l *lab) startSide(part model.RunPart) (id string, err error) {
-	planned, err := l.planner().SidePart(job, nil, 0, Part{RunPart: part})
+	planned, err := l.planner().SidePart(job, nil, 0, Part{RunPart: part, Keep: true})
 	if err == nil {
 		id = fmt.Sprint("side", int64(l.now))
 		l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: id, Job: job, Part: planned})
@@ -168,7 +168,7 @@ func TestABackfillLimitsTheLastSuccessOfItsRun(t *testing.T) {
 
 // repeatPart returns the command with which a retry repeats a part of a successful run.
 func (l *lab) repeatPart(run *model.Run, name string) fsm.StartRun {
-	planned, err := l.planner().PartOfRun(job, run, Part{RunPart: model.RunPart{Tasks: []string{name}}})
+	planned, err := l.planner().PartOfRun(job, run, Part{RunPart: model.RunPart{Tasks: []string{name}}, Keep: true})
 	if err != nil {
 		l.t.Fatal(err)
 	}

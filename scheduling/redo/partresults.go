@@ -6,11 +6,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// A part of a graph may read files that the tasks before it have written. rota cannot see such files, so this file decides from
-// what has happened since whether they may be gone.
+// A part of a graph may read files that the tasks before it have written. rota cannot see such files, and any later task may have
+// removed them, so a person or the job must say that they are not needed or still there.
 
-// checkResults refuses a part unless the results of the tasks that it leaves out are known to be untouched, or the request or
-// the job accepts the risk. source is the run that has produced them, or nil.
+// checkResults refuses a part that leaves out one of its ancestors, unless the request accepts the risk. The job's make_up can accept
+// it too, except for a workspace or a declared cleanup. source is the run that has produced the results, or nil.
 func (p *Planner) checkResults(key model.JobKey, source *model.Run, part Part) error {
 	spec := p.View.LatestVersion(key).Spec()
 	selected, _ := part.Selected(spec)
@@ -34,8 +34,7 @@ func (p *Planner) checkResults(key model.JobKey, source *model.Run, part Part) e
 		listed := model.Few(namesOf(inWorkspace), maxNamedTasks)
 		return resultsError(key, p.text("the run would get an empty workspace, without the files of task %s", listed), inWorkspace[0].Name, false)
 	}
-	origin := p.wholeRunOf(source)
-	for _, run := range p.runsWithResultsOf(origin) {
+	for _, run := range p.runsWithResultsOf(p.wholeRunOf(source)) {
 		if cleanup, undone := p.cleanupAfter(run, tasks, kept); cleanup != "" {
 			return resultsError(key, p.text("task %s has run after task %s, and may have undone its work", cleanup, undone), undone, false)
 		}
@@ -43,14 +42,8 @@ func (p *Planner) checkResults(key model.JobKey, source *model.Run, part Part) e
 	if spec.MakeUp == model.MakeUpKeep {
 		return nil
 	}
-	why := p.text("no run in memory has the results of task %s", model.Few(namesOf(kept), maxNamedTasks))
-	if origin != nil {
-		why = p.otherRunSince(origin, origin.StartedAt, namesOf(kept))
-	}
-	if why != "" {
-		return resultsError(key, why, nearest[0], true)
-	}
-	return nil
+	why := p.text("later tasks or runs may have removed or replaced the results of task %s", model.Few(namesOf(kept), maxNamedTasks))
+	return resultsError(key, why, nearest[0], true)
 }
 
 // wholeRunOf returns the run of all tasks from which a run, which may be nil, has its results. It returns nil if there is none in memory.

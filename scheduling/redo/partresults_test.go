@@ -10,7 +10,7 @@ import (
 )
 
 func TestAPartNeedsKeepIfEarlierResultsMayBeGone(t *testing.T) {
-	const replaced = "may have replaced the results of task extract"
+	const replaced = "may have removed or replaced the results of task extract"
 	workspace := func(s *model.JobSpec) { s.Workspace = true }
 	for name, c := range map[string]struct {
 		tasks        []model.Task
@@ -20,22 +20,14 @@ func TestAPartNeedsKeepIfEarlierResultsMayBeGone(t *testing.T) {
 		// wantIfStored is the refusal under make_up = "keep".
 		wantIfStored string
 	}{
-		"nothing since":       {tasks: pipeline(), chosen: "load"},
+		"nothing since":       {tasks: pipeline(), chosen: "load", want: replaced},
+		"a plain last task":   {tasks: append(pipeline(), cleanup("")), chosen: "load", want: replaced},
 		"a later run":         {tasks: pipeline(), then: laterNight, chosen: "load", want: replaced},
-		"a later failure":     {tasks: pipeline(), then: func(l *lab) { l.night(loadFails) }, chosen: "load", want: replaced},
 		"the first task":      {tasks: pipeline(), before: workspace, then: laterNight, chosen: "extract"},
 		"an unrelated branch": {tasks: []model.Task{task("other"), task("load")}, then: laterNight, chosen: "load"},
-		"the same part": {tasks: pipeline(), chosen: "load", then: func(l *lab) {
-			_, _ = l.startSide(model.RunPart{Tasks: []string{"load"}})
-			l.play(nil)
-		}},
-		"a part with the ancestor": {tasks: pipeline(), chosen: "load", want: replaced, then: func(l *lab) {
-			_, _ = l.startSide(model.RunPart{Tasks: []string{"extract"}, Only: true})
-			l.play(nil)
-		}},
-		"a workspace":     {tasks: pipeline(), before: workspace, chosen: "load", want: "empty workspace", wantIfStored: "empty workspace"},
-		"a cleanup":       {tasks: append(pipeline(), cleanup(model.RunIfAllDone)), chosen: "load", want: "task cleanup has run", wantIfStored: "task cleanup has run"},
-		"an idle handler": {tasks: append(pipeline(), cleanup(model.RunIfAnyFailed)), chosen: "load"},
+		"a workspace":         {tasks: pipeline(), before: workspace, chosen: "load", want: "empty workspace", wantIfStored: "empty workspace"},
+		"a cleanup":           {tasks: append(pipeline(), cleanup(model.RunIfAllDone)), chosen: "load", want: "task cleanup has run", wantIfStored: "task cleanup has run"},
+		"an idle handler":     {tasks: append(pipeline(), cleanup(model.RunIfAnyFailed)), chosen: "load", want: replaced},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLab(t, c.tasks...)
@@ -61,20 +53,9 @@ func TestAPartNeedsKeepIfEarlierResultsMayBeGone(t *testing.T) {
 	}
 }
 
-func TestAPartOfAPartKnowsTheAgeOfItsResults(t *testing.T) {
+func TestAQueuedPartWithoutAnAnswerIsDropped(t *testing.T) {
 	l := newLab(t, pipeline()...)
 	night := l.night(nil)
-	l.night(nil)
-	l.repeatFrom("load", nil, night)
-	if _, err := l.planner().PartOfTime(l.timeOf(night), model.Answer{FromTasks: []string{"load"}}); err == nil {
-		t.Error("the part is accepted, although a later night has run since task extract")
-	}
-}
-
-func TestAQueuedPartIsDroppedIfAnotherRunComesFirst(t *testing.T) {
-	l := newLab(t, pipeline()...)
-	night := l.night(nil)
-	l.night(nil)
 	l.now += second
 	l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
 		At: l.now, Trigger: model.TriggerBackfill, Again: true, Anew: true, Answer: &model.Answer{FromTasks: []string{"load"}},
@@ -112,7 +93,7 @@ func TestACleanupInAPartCountsForLaterParts(t *testing.T) {
 	if ran := l.play(loadFails); err != nil || ran != "load cleanup" {
 		t.Fatalf("the part runs %q: %v", ran, err)
 	}
-	if _, err := l.startSide(part); err == nil {
+	if _, err := l.planner().SidePart(job, nil, 0, Part{RunPart: part}); err == nil {
 		t.Error("a further part is accepted")
 	}
 	if plan := l.planRetry(id, Retry{}); summary(plan) != model.DoubtCleanup {

@@ -227,7 +227,7 @@ func testPartOfAGraph(t *testing.T, s *site) {
 	openAction(tab, "Rerun from a task")
 	awaitPreview(tab, "an empty workspace, without the files of task extract")
 	keepPicture(tab, "part-refused")
-	expectRefusal(tab, "was not started")
+	expectRefusal(tab, "may lack its inputs")
 	keepPart(tab, "Will run: 3 of 20 tasks\norders, revenue, dashboard")
 	tab.Run(fill("dialog [name=task]", "revenue")) // another part needs another decision
 	awaitPreview(tab, "without the files of task extract, orders")

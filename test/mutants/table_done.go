@@ -51,6 +51,12 @@ var doneMutants = []mutant{
 		test:   "TestAnAnswerDecidesWhatRuns", in: "./scheduling/redo",
 	},
 	{
+		name: "heal-ignores-readers", promise: "a success means that the work was done.",
+		breaks: "a heal replaces a result before a follower has read it",
+		edits:  []edit{{"scheduling/redo/readers.go", "reader.Namespace == key.Namespace &&", "false &&"}},
+		test:   "TestAHealLetsReadersUseEachResult", in: "./test/sim",
+	},
+	{
 		name: "empty-redo-succeeds", promise: "a success means that the work was done.",
 		breaks: "a run that skips the task that it was to make up succeeds",
 		edits:  []edit{{"fsm/run.go", ", c.SkippedOwed(&r) != nil:", ":"}},

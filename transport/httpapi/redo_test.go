@@ -26,6 +26,22 @@ func TestARetryOfASuccessStartsANewRunOfSomeTasks(t *testing.T) {
 	}
 }
 
+func TestAPartThatLeavesOutAnAncestorNeedsKeep(t *testing.T) {
+	w, job := healthyWorld(t), spec("a")
+	load := job.Tasks[0]
+	load.Name, load.DependsOn = "load", []string{"main"}
+	job.Tasks = append(job.Tasks, load)
+	w.putJob(job, 0)
+	body := api.StartRun{FromTasks: []string{"load"}}
+	for _, path := range []string{"/v1/jobs/a/run/plan", "/v1/jobs/a/run"} {
+		wantError(t, w.call("POST", path, body), http.StatusConflict, api.CodeConflict, "choose task main too; otherwise add --keep")
+	}
+	body.Keep = true
+	if run := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", body), http.StatusCreated); run.Part == nil {
+		t.Errorf("the run is %+v", run.Run)
+	}
+}
+
 func TestAPartOfADryRunIsRefusedOnceItsParamIsGone(t *testing.T) {
 	w, job := healthyWorld(t), spec("a")
 	job.Params = []model.Param{{Name: "dry_run", Default: new("no")}}
@@ -54,4 +70,7 @@ func TestContradictoryAnswersAreRefused(t *testing.T) {
 	wantError(t, w.call("POST", "/v1/heal?from=-1h&undone=true", tasks), http.StatusUnprocessableEntity, api.CodeInvalid, "one job")
 	wantError(t, w.call("POST", "/v1/heal?from=-1h&undone=true&job=a", model.Answer{FromTasks: []string{"x"}}), http.StatusUnprocessableEntity, api.CodeInvalid, `no task "x"`)
 	wantError(t, w.call("POST", "/v1/jobs/a/backfill?from=-1h", tasks), http.StatusBadRequest, api.CodeBadRequest, "requires again or failed")
+	wantError(t, w.call("POST", "/v1/heal?from=-1h&undone=true", model.Answer{Done: true, Keep: true}), http.StatusBadRequest, api.CodeBadRequest, "runs nothing")
+	wantError(t, w.call("POST", "/v1/jobs/a/backfill?from=-1h&again=true", model.Answer{Done: true}), http.StatusBadRequest, api.CodeBadRequest, "runs nothing")
+	wantError(t, w.call("POST", "/v1/jobs/a/run", api.StartRun{Keep: true}), http.StatusBadRequest, api.CodeBadRequest, "requires tasks")
 }

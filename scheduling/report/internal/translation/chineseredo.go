@@ -25,7 +25,7 @@ var chineseRedo = Locale{
 	"run %s has since done task %s on chosen nodes, where it may run again":     "此后运行 %s 已在所选节点上完成任务 %s，它可能在这些节点上再次运行",
 	"run %s was given the param %q, which the job no longer has":                "运行 %s 带有参数 %q，而作业已不再有该参数",
 	"task %s has run after task %s, and may have undone its work":               "任务 %s 在任务 %s 之后运行过，可能已撤销其工作",
-	"no run in memory has the results of task %s":                               "内存中没有任何运行带有任务 %s 的结果",
+	"later tasks or runs may have removed or replaced the results of task %s":   "之后的任务或运行可能已删除或替换任务 %s 的结果",
 	"in the called job %s, %s":                                                  "在被调用的作业 %s 中，%s",
 
 	"the run for an earlier time goes first, and may replace the results of task %s":                             "更早时间的运行会先执行，可能替换任务 %s 的结果",

@@ -50,7 +50,7 @@ before the job or its schedule existed. Times that not_before, not_after, a blac
 excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
 --again also repeats the times that have had a run. With --from-task, it repeats only that task and
-its dependents, and needs --keep if the results of the tasks before it may be gone or replaced.
+its dependents. The files of earlier tasks may be gone, so that needs --keep, or make_up = "keep".
 Under --again, an incremental load covers the whole period, beginning no later than --from.
 
 --failed makes up only the times whose latest run failed, as heal does with --undone, and does

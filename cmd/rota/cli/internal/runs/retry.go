@@ -39,7 +39,7 @@ and then --rebuilt. That asks again if another run has started in between.
 
 --from-task also repeats a task that succeeded, and every task that follows it. If the whole
 run has succeeded, those tasks run in a new run of the current version, which counts for the
-same time. That needs --keep if the results of the tasks before them may be gone or replaced.
+same time. The files of earlier tasks may be gone, so that needs --keep, or make_up = "keep".
 
 --mark-done lets a task succeed without running, after you have done its work by hand.
 The mark covers all shards, except that a task with max_failures that has stopped midway

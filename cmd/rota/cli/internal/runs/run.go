@@ -38,8 +38,8 @@ run's output. With --idempotency-key, repeating the command returns the same run
 those nodes.
 
 --from-task runs only a task and its dependents, and --task only the named tasks, as a side run. The
-outputs of other tasks come from the job's last success. If files that those tasks have written may
-be gone or replaced, the run needs --keep. --dry-run lists what would run.
+outputs of other tasks come from the job's last success. Their files may be gone, so leaving out an
+earlier task needs --keep, or make_up = "keep" in the job. --dry-run lists what would run.
 
 --time sets run.time, the time whose data the run processes. A date or a time without an offset
 is in the job's time zone. If the job was due then, or once on that date, the run gets the params
