@@ -86,7 +86,8 @@ func (v *View) needsPlan(b *model.Backfill) bool {
 		return false
 	}
 	version := v.LatestVersion(b.JobKey())
-	sharesResults := b.Upstream != nil || version.Outline().UsesJobs || v.IsAwaited(version.Spec())
+	// A time for which a follower had no room is regular work, like the runs that it has queued.
+	sharesResults := !b.Overflow && (b.Upstream != nil || version.Outline().UsesJobs || v.IsAwaited(version.Spec()))
 	return sharesResults || !b.Again && b.Given == nil && (v.runToResume(b) != "" || isIncremental(version) || version.Outline().MakesUpByNextRun)
 }
 
