@@ -49,9 +49,8 @@ func backfillCommand(a *app.App) *cobra.Command {
 before the job or its schedule existed. Times that not_before, not_after, a blackout or only_on
 excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
---again also repeats the times that have had a run. With --from-task, it repeats only that task and
-its dependents. The files of earlier tasks may be gone, so that needs --keep, or make_up = "keep".
-Under --again, an incremental load covers the whole period, beginning no later than --from.
+--again also repeats the times that have had a run, and an incremental load then covers the whole
+period. With --from-task and --keep, it repeats only that task and its dependents.
 
 --failed makes up only the times whose latest run failed, as heal does with --undone, and does
 not require --from. With --again, each of them gets a new run that repeats every task. For one
