@@ -15,8 +15,9 @@ type Planner struct {
 	// Text translates and fills in a format. It may be nil.
 	Text func(format string, args ...any) string
 
-	// started and marked cache the results of startedRuns and markedTimes.
+	// These cache the results of startedRuns, markedTimes and readersOf.
 	started map[model.JobKey][]*model.Run
+	readers map[model.JobKey][]model.JobKey
 	marked  map[model.JobKey]map[model.Time]bool
 }
 

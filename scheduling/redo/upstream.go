@@ -3,6 +3,7 @@ package redo
 import (
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -126,10 +127,8 @@ func (p *Planner) successOf(key model.JobKey, runTime, since model.Time) (source
 // isReplaced reports whether another run may have replaced the results of an upstream job's success, which may be nil. A
 // successful repetition of some of its tasks does not.
 func (p *Planner) isReplaced(u upstream, source *model.Run) bool {
-	for run := range p.View.Whole().ActiveRuns(u.key) {
-		if source != nil && run.MakesUp() && !doSameWork(run, source) { // it may be about to start
-			return true
-		}
+	if source != nil && p.isAboutToReplace(source) {
+		return true
 	}
 	return slices.ContainsFunc(p.startedRuns(u.key), func(other *model.Run) bool {
 		if source == nil {
@@ -138,6 +137,19 @@ func (p *Planner) isReplaced(u upstream, source *model.Run) bool {
 		isLater := !other.State.Ended() || other.EndedAt > source.EndedAt
 		return isLater && (other.State != model.RunSucceeded || !doSameWork(other, source))
 	})
+}
+
+// isAboutToReplace reports whether a run for another past time may start before the results of a run have been read.
+func (p *Planner) isAboutToReplace(source *model.Run) bool {
+	v := p.View.Whole()
+	for run := range v.ActiveRuns(source.JobKey()) {
+		if run.MakesUp() && !run.MarksDone() && !doSameWork(run, source) {
+			return true
+		}
+	}
+	// A queued time waits for the readers of earlier times, but not for those of later ones.
+	b := fsm.First(v.QueuedBackfills(source.JobKey()))
+	return b != nil && !b.MarksDone() && b.Time < source.Recency() && !v.Job(source.JobKey()).Idle()
 }
 
 // isRebuilt reports whether a side run has written the results of a run again, and no other run has been active since.

@@ -127,6 +127,7 @@ func (s *site) shortenSilence(tab *Tab) {
 	expectRefusal(tab, "would shorten an existing silence")
 	expectInSight(tab, ".notice.bad")
 	s.await("migration", "silence", "list")
+	awaitPreview(tab, "migration") // it is dimmed while it reloads
 	expectAccessible(s.t, tab, "longer-silence")
 	tab.ClickText("dialog label", "Replace the longer silence")
 	submit(tab)

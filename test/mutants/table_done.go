@@ -53,7 +53,7 @@ var doneMutants = []mutant{
 	{
 		name: "heal-ignores-readers", promise: "a success means that the work was done.",
 		breaks: "a heal replaces a result before a follower has read it",
-		edits:  []edit{{"scheduling/redo/readers.go", "reader.Namespace == key.Namespace &&", "false &&"}},
+		edits:  []edit{{"scheduling/redo/readers.go", "if !b.IsRepair() ||", "if true || !b.IsRepair() ||"}},
 		test:   "TestAHealLetsReadersUseEachResult", in: "./test/sim",
 	},
 	{

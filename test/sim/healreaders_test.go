@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -12,73 +13,102 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// sharedFile is a file at a fixed path. The job export writes its day into it, and the job report reads it.
-type sharedFile struct {
+// fixedFiles simulates jobs that each write their day to a file at a fixed path.
+type fixedFiles struct {
 	mu      sync.Mutex
-	content string
+	content map[string]string
 	// failing has "JOB DAY" for the processes that fail.
 	failing []string
+	// reports has "DAY read DAY" for each file that a task "read" has read.
 	reports []string
 }
 
-func (f *sharedFile) perform(req proc.StartRequest) Outcome {
+func (f *fixedFiles) perform(req proc.StartRequest) Outcome {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	job, day := variable(req, "ROTA_JOB"), variable(req, "ROTA_RUN_TIME")[8:10]
-	switch {
+	switch task := variable(req, "ROTA_TASK"); {
 	case slices.Contains(f.failing, job+" "+day):
 		return Outcome{ExitCode: 1}
-	case variable(req, "ROTA_TASK") == "prepare":
+	case task == "slow":
 		return Outcome{After: 10 * time.Second}
-	case job == "export":
-		f.content = day
+	case task == "read":
+		f.reports = append(f.reports, day+" read "+f.content[req.Argv[1]])
 	default:
-		f.reports = append(f.reports, day+" read "+f.content)
+		f.content[job] = day
 	}
 	return Outcome{After: time.Second}
 }
 
-// TestAHealLetsReadersUseEachResult heals a job and its slow reader with one command.
+// chainOf returns a job whose tasks run one after the other. Each is "NAME" or "NAME ATTRIBUTES".
+func chainOf(name, head string, tasks ...string) string {
+	lines, previous := []string{head}, ""
+	for _, task := range tasks {
+		task, attributes, _ := strings.Cut(task, " ")
+		if !strings.Contains(attributes, "driver") {
+			attributes += "\ncommand = \"/bin/work\""
+		}
+		lines, previous = append(lines, block(fmt.Sprintf("task %q", task), attributes, previous)), fmt.Sprintf("depends_on = [%q]", task)
+	}
+	return block(fmt.Sprintf("job %q", name), lines...)
+}
+
+// TestAHealLetsReadersUseEachResult heals jobs and their slow readers with one command.
 func TestAHealLetsReadersUseEachResult(t *testing.T) {
-	const (
-		schedule = "schedule {\ncron = \"0 3 * * *\"\nnot_after = \"1999-12-31T00:00:00Z\"\n}\n"
-		follows  = "after = [\"export\"]\n"
-		read     = "task \"read\" {\ncommand = \"/bin/work\"\ndepends_on = [\"prepare\"]\n}\n"
-		wait     = "task \"ready\" {\ndriver = \"wait\"\njob = \"export\"\ntimeout = \"1h\"\n}\n"
-		prepare  = "task \"prepare\" {\ncommand = \"/bin/work\"\n%s}\n"
-	)
-	follower, waiter := follows+fmt.Sprintf(prepare, "")+read, schedule+wait+fmt.Sprintf(prepare, "depends_on = [\"ready\"]\n")+read
+	nightly := func(hour int) string {
+		return block("schedule", fmt.Sprintf(`cron = "0 %d * * *"`, hour), `not_before = "1999-12-01T00:00:00Z"`, `not_after = "1999-12-31T00:00:00Z"`)
+	}
+	wait := func(job, more string) string {
+		return fmt.Sprintf("for_%s driver = \"wait\"\njob = %[1]q\ntimeout = \"1h\"\n%s", job, more)
+	}
+	const readA, afterA = `read args = ["a"]`, `after = ["a"]`
+	a, b := chainOf("a", nightly(3), "write"), chainOf("b", nightly(2), "slow", "write")
+	follower, waiter := chainOf("report", afterA, "slow", readA), chainOf("report", nightly(3), wait("a", ""), "slow", readA)
+	allNights := []string{"01 read 01", "02 read 02", "03 read 03"}
 	for name, c := range map[string]struct {
-		reader  string
+		jobs    string
 		failing []string
 		want    []string
 	}{
-		"a follower":                  {follower, []string{"export 01", "export 02"}, []string{"01 read 01", "02 read 02"}},
-		"a waiter":                    {waiter, []string{"export 01", "export 02"}, []string{"01 read 01", "02 read 02"}},
-		"a follower with a later day": {follower, []string{"export 01", "report 02"}, []string{"02 read 02", "01 read 01"}},
+		"a follower":              {jobs: follower},
+		"a waiter":                {jobs: waiter},
+		"a waiter for last night": {waiter, []string{"a 03"}, []string{"03 read 03"}},
+		"a waiter that is due first": {
+			jobs: chainOf("report", nightly(1), wait("a", `time = timeadd(run.time, "2h")`), readA), failing: []string{"a 02", "a 03"}, want: allNights[1:],
+		},
+		"a waiter for two jobs":       {jobs: b + chainOf("report", nightly(3), wait("a", ""), wait("b", `time = timeadd(run.time, "-1h")`), readA)},
+		"a follower of two jobs":      {jobs: b + chainOf("report", "after = [\"a\", \"b\"]\nafter_when = \"same_day\"", readA)},
+		"a follower of a follower":    {jobs: chainOf("middle", afterA, "write") + chainOf("report", `after = ["middle"]`, "slow", `read args = ["middle"]`)},
+		"a follower that calls a job": {jobs: chainOf("sub", "", "slow", readA) + chainOf("report", afterA, "call driver = \"job\"\njob = \"sub\"")},
+		"a frequent waiter": {
+			jobs: follower + chainOf("probe", "schedule {\nevery = \"5s\"\noverlap = \"allow\"\n}", "slow", wait("a", `time = "1999-12-01T03:00:00Z"`)),
+		},
 		// The earlier day replaces the file, so the later one needs an answer.
-		"a waiter with a later day": {waiter, []string{"export 01", "report 02"}, []string{"01 read 01"}},
+		"a follower with a later day": {follower, []string{"a 01", "report 03"}, []string{"01 read 01"}},
+		"a waiter with a later day":   {waiter, []string{"a 01", "report 03"}, []string{"01 read 01"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				file := &sharedFile{failing: c.failing}
-				cluster := NewCluster(t, Options{Nodes: 1, Stretch: 15, Work: file.perform})
+				files := &fixedFiles{content: map[string]string{}, failing: c.failing}
+				if c.failing == nil {
+					files.failing, c.want = []string{"a 01", "a 02", "a 03", "b 01", "b 02", "b 03"}, allNights
+				}
+				cluster := NewCluster(t, Options{Nodes: 1, Stretch: 15, Work: files.perform})
 				cluster.Wait("the format", time.Hour, func() bool { return cluster.settings().Format == model.Format })
-				jobs := "job \"export\" {\n" + schedule + "task \"write\" {\ncommand = \"/bin/work\"\n}\n}\njob \"report\" {\n" + c.reader + "}\n"
-				if out, code := cluster.commandLine(jobs, "apply", "-"); code != 0 {
+				if out, code := cluster.commandLine(a+c.jobs, "apply", "-"); code != 0 {
 					t.Fatal(out)
 				}
-				for _, day := range []string{"1999-12-01", "1999-12-02"} {
-					for _, job := range []string{"export", "report"} {
+				for _, day := range []string{"1999-12-01", "1999-12-02", "1999-12-03"} {
+					for _, job := range []string{"b", "a", "report"} { // not every case has each of them
 						cluster.commandLine("", "backfill", job, "--from", day+"T00:00:00Z", "--to", day+"T12:00:00Z")
-						cluster.Run(time.Minute)
+						cluster.Run(20 * time.Second)
 					}
 				}
-				file.failing = nil
-				out, _ := cluster.commandLine("", "heal", "--undone", "--from", "1999-12-01T00:00:00Z", "--yes")
-				cluster.Run(5 * time.Minute)
-				if !slices.Equal(file.reports, c.want) {
-					t.Errorf("the reports are %q, want %q, after:\n%s", file.reports, c.want, out)
+				files.failing, files.reports = nil, nil
+				out, _ := cluster.commandLine("", "heal", "--undone", "--from", "1999-12-01T00:00:00Z", "--to", "1999-12-04T00:00:00Z", "--yes")
+				cluster.Run(3 * time.Minute)
+				if !slices.Equal(files.reports, c.want) {
+					t.Errorf("the reports are %q, want %q, after:\n%s", files.reports, c.want, out)
 				}
 			})
 		})

@@ -72,8 +72,8 @@ var chineseRedo = Locale{
 	"a time cannot be marked as done unless the approval in task %s was given for it":                 "除非任务 %s 中的审批已针对该时间通过，否则不能将其标记为已完成",
 	"was marked as done: %s": "已被标记为已完成：%s",
 
-	`job %s may still need the results of the previous run: the queue continues when it has finished, or if you set make_up = "keep"`: "" +
-		`作业 %s 可能仍需要上一次运行的结果；它结束后队列会继续，也可以设置 make_up = "keep"`,
+	`job %s must first finish with the current results; if no run replaces the results of another, set make_up = "keep" in job %s`: "" +
+		`作业 %s 必须先用完当前的结果；如果各次运行不会替换彼此的结果，请在作业 %s 中设置 make_up = "keep"`,
 
 	"Mark %s as done, and run nothing. This is wrong unless %s.":                         "将 %s 标记为已完成，不运行任何任务。除非%s，否则不应选择此项。",
 	"Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.": "将从 %[2]s 到 %[3]s 的 %[1]d 个时间标记为已完成，不运行任何任务。除非%[4]s，否则不应选择此项。",
