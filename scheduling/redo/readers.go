@@ -39,11 +39,11 @@ func (p *Planner) readersOf(key model.JobKey) []model.JobKey {
 	return readers
 }
 
-// linked returns the existing jobs to which a job has a link of the given kind.
+// linked returns the jobs to which a job has a link of the given kind, unless they are deleted.
 func (p *Planner) linked(key model.JobKey, kind model.LinkKind) (others []model.JobKey) {
 	v := p.View.Whole()
 	for _, link := range v.LatestVersion(key).Spec().Links() {
-		if link.Kind == kind && v.Job(link.To) != nil {
+		if job := v.Job(link.To); link.Kind == kind && job != nil && !job.Deleting {
 			others = append(others, link.To)
 		}
 	}
@@ -165,10 +165,14 @@ func (p *Planner) waitsAhead(key model.JobKey, t model.Time) bool {
 	return false
 }
 
-// waitsOf returns what the unfinished tasks of a run wait for, other than a node.
+// waitsOf returns what the unfinished tasks of a run and of its called runs wait for, other than a node.
 func (p *Planner) waitsOf(run *model.Run) (waits []*model.Wait) {
 	for rt := range p.View.Tasks(run.ID) {
-		if s := p.View.Shard(run.ID, rt.Name, 0); s != nil && s.Wait != nil && !rt.State.Ended() {
+		switch s := p.View.Shard(run.ID, rt.Name, 0); {
+		case s == nil || s.Wait == nil || rt.State.Ended():
+		case s.Wait.HasChild() && p.View.RunActive(s.Wait.RunID):
+			waits = append(append(waits, s.Wait), p.waitsOf(p.View.Run(s.Wait.RunID))...)
+		default:
 			waits = append(waits, s.Wait)
 		}
 	}

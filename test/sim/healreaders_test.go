@@ -80,6 +80,10 @@ func TestAHealLetsReadersUseEachResult(t *testing.T) {
 		"a follower of two jobs":      {jobs: b + chainOf("report", "after = [\"a\", \"b\"]\nafter_when = \"same_day\"", readA)},
 		"a follower of a follower":    {jobs: chainOf("middle", afterA, "write") + chainOf("report", `after = ["middle"]`, "slow", `read args = ["middle"]`)},
 		"a follower that calls a job": {jobs: chainOf("sub", "", "slow", readA) + chainOf("report", afterA, "call driver = \"job\"\njob = \"sub\"")},
+		"a called job that waits for the next night": {
+			jobs:    chainOf("sub", "", wait("a", `time = timeadd(run.time, "24h")`), readA) + chainOf("report", afterA, "call driver = \"job\"\njob = \"sub\""),
+			failing: []string{"a 01", "a 02"}, want: []string{"01 read 02", "02 read 02"},
+		},
 		"a frequent waiter": {
 			jobs: follower + chainOf("probe", "schedule {\nevery = \"5s\"\noverlap = \"allow\"\n}", "slow", wait("a", `time = "1999-12-01T03:00:00Z"`)),
 		},
