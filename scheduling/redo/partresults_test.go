@@ -100,3 +100,18 @@ func TestACleanupInAPartCountsForLaterParts(t *testing.T) {
 		t.Errorf("the plan of its retry is %s", summary(plan))
 	}
 }
+
+func TestAPartWithoutTheKeptTasksIsNoDoubtUnlessItCleansUp(t *testing.T) {
+	for chosen, want := range map[string]string{"other": "resume", "extract": model.DoubtOtherRun, "sweep": model.DoubtOtherRun} {
+		l := newLab(t, append(pipeline(), task("other"), with(task("sweep", "other"), func(t *model.Task) { t.RunIf = model.RunIfAllDone }))...)
+		l.night(nil)
+		failed := l.night(loadFails)
+		if _, err := l.startSide(model.RunPart{Tasks: []string{chosen}, Only: true}); err != nil {
+			t.Fatal(err)
+		}
+		l.play(nil)
+		if got := summary(l.planRetry(failed.ID, Retry{})); got != want {
+			t.Errorf("after a run of task %s, the plan is %s, want %s", chosen, got, want)
+		}
+	}
+}
