@@ -97,25 +97,25 @@ const (
 	ChoiceFromTask = "from_task"
 	ChoiceAgain    = "again"
 	ChoiceDone     = "done"
-	// ChoiceMarkDone, ChoiceRetry and ChoiceRebuild are retries of one run.
+	ChoiceRebuild  = "rebuild"
+	// ChoiceMarkDone and ChoiceRetry are retries of one run.
 	ChoiceMarkDone = "mark_done"
 	ChoiceRetry    = "retry"
-	ChoiceRebuild  = "rebuild"
 )
 
 // Choice is one possible answer to a question.
 type Choice struct {
 	// Answer is keep, from_task or again, which are options of the request, or done, which is an option of a heal. It can
-	// also be mark_done, retry or rebuild, which are retries of the run in run_id.
+	// also be mark_done or retry, which are retries of the run in run_id, or rebuild.
 	Answer string `json:"answer"`
 	// Tasks lists the tasks for from_task, mark_done and rebuild.
 	Tasks []string `json:"tasks,omitempty"`
-	// RunID is the ID of the run for mark_done, retry and rebuild.
+	// RunID is the ID of the run for mark_done and retry.
 	RunID string `json:"run_id,omitempty"`
 	// Range spans the times for done.
 	Range *Range `json:"range,omitempty"`
-	// Rebuild describes the side run that must succeed first, for rebuild. The retry then needs the option rebuilt.
-	Rebuild *Rebuild `json:"rebuild,omitempty"`
+	// Rebuilds lists the steps of rebuild. Each must have ended before the next one begins.
+	Rebuilds []Rebuild `json:"rebuilds,omitempty"`
 	// Text says what the answer does, and when it is wrong.
 	Text string `json:"text"`
 	// Command is the command that gives the answer.
@@ -124,12 +124,14 @@ type Choice struct {
 	MakeUp string `json:"make_up,omitempty"`
 }
 
-// Rebuild is a side run that writes the results of some tasks again, so that a retry can use them.
+// Rebuild is a side run that writes the results of some tasks again, followed by a retry that uses them.
 type Rebuild struct {
 	// Job is the name of the job to run. It is in the namespace of the question.
 	Job string `json:"job"`
 	// Time is the run.time of the side run.
 	Time Time `json:"time"`
+	// RunID is the ID of the run to retry with the option rebuilt, once the side run has succeeded.
+	RunID string `json:"run_id"`
 }
 
 // Question asks a person how to redo the work of one job.

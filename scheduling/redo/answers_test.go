@@ -108,6 +108,23 @@ func TestAResultIsRebuiltWithoutRepeatingTheWorkAfterIt(t *testing.T) {
 	}
 }
 
+func TestOneRebuildCoversEachTimeThatHasThoseResults(t *testing.T) {
+	l := newLab(t, task("extract"), with(task("pay", "extract"), func(t *model.Task) { t.Shards = &model.Shards{Count: 2} }))
+	runs := []*model.Run{l.night(map[string]int{"pay/0": 1, "pay/1": 1}), l.night(map[string]int{"extract": 1}), l.night(map[string]int{"pay/1": 1})}
+	l.night(nil)
+	if ran := l.rebuild(*choiceOf(l.askAbout(runs...), model.ChoiceRebuild)); ran != "extract pay/0 pay/1 extract pay/1" {
+		t.Errorf("the answer runs %q", ran)
+	}
+
+	l = newLab(t, task("export"))
+	runOf := l.follow("")
+	runs = []*model.Run{runOf(l.night(loadFails)), runOf(l.night(loadFails))}
+	l.night(nil)
+	if ran := l.rebuild(*choiceOf(l.askAbout(runs...), model.ChoiceRebuild)); ran != "export load export load" {
+		t.Errorf("the answer for a follower runs %q", ran)
+	}
+}
+
 func TestAMarkedTimeIsDoneAndStartsNothing(t *testing.T) {
 	l := newLab(t, pipeline()...)
 	runOf := l.follow("")
@@ -204,7 +221,8 @@ func TestARebuildHoldsOnlyIfItHasDoneItsWorkAndNothingHasRunSince(t *testing.T) 
 			}
 			failed := runOf(l.night(loadFails))
 			l.night(nil)
-			l.runSide(*choiceOf(l.askAbout(failed), model.ChoiceRebuild), c.codes)
+			choice := choiceOf(l.askAbout(failed), model.ChoiceRebuild)
+			l.runSide(choice.Rebuilds[0], choice.Tasks, c.codes)
 			if c.then != nil {
 				c.then(l)
 			}

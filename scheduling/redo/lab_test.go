@@ -170,14 +170,14 @@ func choiceOf(q *model.Question, answer string) *model.Choice {
 }
 
 // runSide starts the side run of a rebuild, and returns the shards that ran.
-func (l *lab) runSide(choice model.Choice, codes map[string]int) string {
+func (l *lab) runSide(step model.Rebuild, tasks []string, codes map[string]int) string {
 	l.t.Helper()
-	key := fsmtest.Key(choice.Rebuild.Job)
-	part, err := l.planner().SidePart(key, nil, choice.Rebuild.Time, Part{RunPart: model.RunPart{Tasks: choice.Tasks, Only: true}})
+	key := fsmtest.Key(step.Job)
+	part, err := l.planner().SidePart(key, nil, step.Time, Part{RunPart: model.RunPart{Tasks: tasks, Only: true}})
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: "rebuild", Job: key, Time: choice.Rebuild.Time, Part: part})
+	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: fmt.Sprint("rebuild", int64(l.now)), Job: key, Time: step.Time, Part: part})
 	return l.play(codes)
 }
 
@@ -194,13 +194,17 @@ func (l *lab) planRetry(id string, r Retry) *Plan {
 // rebuild does what the command of such a choice does, and returns the shards that ran.
 func (l *lab) rebuild(choice model.Choice) string {
 	l.t.Helper()
-	ran := l.runSide(choice, nil)
-	plan := l.planRetry(choice.RunID, Retry{Rebuilt: true})
-	if len(plan.Doubts) > 0 {
-		l.t.Fatalf("after the side run, the doubts are %+v", plan.Doubts)
+	var ran []string
+	for _, step := range choice.Rebuilds {
+		ran = append(ran, l.runSide(step, choice.Tasks, nil))
+		plan := l.planRetry(step.RunID, Retry{Rebuilt: true})
+		if len(plan.Doubts) > 0 {
+			l.t.Fatalf("after the side run, the doubts are %+v", plan.Doubts)
+		}
+		l.Do(model.OpRetryRunWithOptions, plan.Resume)
+		ran = append(ran, l.play(nil))
 	}
-	l.Do(model.OpRetryRunWithOptions, plan.Resume)
-	return ran + " " + l.play(nil)
+	return strings.Join(ran, " ")
 }
 
 // summary describes a plan as the kinds of its doubts, or else as its action.

@@ -239,20 +239,6 @@ func (a *questioner) offerRetry() {
 	}
 }
 
-// offerRebuild offers to rebuild the results for the first time that allows it.
-func (a *questioner) offerRebuild() {
-	for _, plan := range a.plans[:min(len(a.plans), maxTried)] {
-		retry := Retry{Update: a.updates && plan.run != nil && a.p.View.Job(plan.Job).Version != plan.run.Version}
-		if plan.Resume != nil {
-			retry.MarkDone, retry.MarkUnstarted = plan.Resume.MarkDone, plan.Resume.MarkUnstarted
-		}
-		if choice := a.p.rebuildFor(plan, retry); choice != nil {
-			a.add(*choice)
-			return
-		}
-	}
-}
-
 // offerDone offers to mark times as done if a restore hides their outcome, or if a later run may have done their work. It names
 // the first consecutive ones, so that the command marks no other time.
 func (a *questioner) offerDone() {

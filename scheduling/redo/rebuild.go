@@ -3,6 +3,7 @@ package redo
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -83,26 +84,59 @@ func (r *rebuild) canRun(p *Planner) bool {
 	return !slices.ContainsFunc(readers, func(t *model.Task) bool { return slices.Contains(r.tasks, t.Name) })
 }
 
-// rebuildFor returns the answer that rebuilds the results of a plan and then retries its run, or nil.
-func (p *Planner) rebuildFor(plan *Plan, retry Retry) *model.Choice {
-	r, run := plan.rebuild, plan.run
-	if r == nil || run == nil || len(plan.Without(model.DoubtOtherRun, model.DoubtUpstream)) > 0 || !r.canRun(p) {
+// appliedTo returns the rebuild of the same tasks for another plan, or nil if that does not answer the plan's doubts.
+func (r *rebuild) appliedTo(p *Planner, plan *Plan) *rebuild {
+	if plan.run == nil || len(plan.Without(model.DoubtOtherRun, model.DoubtUpstream)) > 0 {
 		return nil
 	}
-	if _, err := p.Run(run, retry); err != nil {
+	same := &rebuild{plan.run, r.tasks}
+	if plan.rebuild != nil {
+		same.source = plan.rebuild.source
+	}
+	hasNoResult := func(name string) bool { return p.stateOf(same.source, name) != model.TaskSucceeded }
+	if same.source.Job != r.source.Job || slices.ContainsFunc(r.tasks, hasNoResult) || !same.canRun(p) {
 		return nil
 	}
-	side := &model.Rebuild{Job: r.source.Job, Time: r.source.RunTime()}
-	listed := model.Few(r.tasks, maxNamedTasks)
-	text := p.text("Run task %s of job %s for %s again, without starting followers, and then continue run %s. This is wrong if it must not run twice, or if its current results are still needed.",
-		listed, side.Job, side.Time.Seconds(), run.ID)
-	if r.source == run {
-		text = p.text("Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.",
-			listed, side.Time.Seconds(), run.ID)
+	return same
+}
+
+// offerRebuild offers the first possible rebuild, for each of the first times whose doubts it answers.
+func (a *questioner) offerRebuild() {
+	p, plans := a.p, a.plans[:min(len(a.plans), maxTried)]
+	i := slices.IndexFunc(plans, func(plan *Plan) bool { return plan.rebuild != nil && plan.rebuild.appliedTo(p, plan) != nil })
+	if i < 0 {
+		return
 	}
-	start := slices.Concat([]string{"rota", "run", r.source.JobKey().String(), "--time", side.Time.Seconds()}, flagForEach("--task", r.tasks), []string{"--wait"})
-	return &model.Choice{
-		Answer: model.ChoiceRebuild, Tasks: r.tasks, RunID: run.ID, Rebuild: side, Text: text,
-		Command: input.ShellWords(start...) + " && " + retryCommand(run.ID, retry.Update, append(markFlags(retry.MarkDone, retry.MarkUnstarted), "--rebuilt", "--wait")),
+	first := plans[i].rebuild
+	choice := model.Choice{Answer: model.ChoiceRebuild, Tasks: first.tasks}
+	var commands, times []string
+	for _, plan := range plans {
+		r := first.appliedTo(p, plan)
+		if r == nil {
+			continue
+		}
+		retry := Retry{Update: a.updates && p.View.Job(plan.Job).Version != plan.run.Version}
+		if plan.Resume != nil {
+			retry.MarkDone, retry.MarkUnstarted = plan.Resume.MarkDone, plan.Resume.MarkUnstarted
+		}
+		if _, err := p.Run(plan.run, retry); err != nil {
+			continue
+		}
+		at := r.source.RunTime()
+		side := slices.Concat([]string{"rota", "run", r.source.JobKey().String(), "--time", at.Seconds()}, flagForEach("--task", r.tasks), []string{"--wait"})
+		flags := append(markFlags(retry.MarkDone, retry.MarkUnstarted), "--rebuilt", "--wait")
+		commands, times = append(commands, input.ShellWords(side...), retryCommand(plan.run.ID, retry.Update, flags)), append(times, at.Seconds())
+		choice.Rebuilds = append(choice.Rebuilds, model.Rebuild{Job: r.source.Job, Time: at, RunID: plan.run.ID})
 	}
+	if len(times) == 0 {
+		return
+	}
+	tasks, when := model.Few(first.tasks, maxNamedTasks), model.Few(times, maxNamedTasks)
+	choice.Text = p.text("For %s, run task %s of job %s again without starting followers, and then continue. This is wrong if it must not run twice, or if its current results are still needed.",
+		when, tasks, first.source.Job)
+	if first.source.JobKey() == a.q.JobKey {
+		choice.Text = p.text("For %s, run only task %s again, and then continue, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.", when, tasks)
+	}
+	choice.Command = strings.Join(commands, " && ")
+	a.add(choice)
 }

@@ -73,8 +73,8 @@ func (g nightlyGraph) expectOrder(want ...string) {
 
 func testRebuild(t *testing.T, s *site) {
 	g := s.applyGraph("billing", "", "export", "charge:export", "mail:charge")
-	g.backfill(4, "mail")
-	g.backfillDays(5, 5)
+	g.backfill(5, "mail")
+	g.backfillDays(6, 6)
 
 	tab := s.browser.NewTab(t)
 	g.openDay(tab, 1, "failed")
@@ -88,10 +88,10 @@ func testRebuild(t *testing.T, s *site) {
 	g.expectOrder("export 01", "mail 01")
 
 	s.show(tab, "/ui/jobs/default/billing/backfills")
-	openAction(tab, "Make up times", "from", "2025-01-02T00:00", "to", "2025-01-03T00:00")
+	openAction(tab, "Make up times", "from", "2025-01-04T00:00", "to", "2025-01-06T00:00")
 	answer(tab, "rebuild", "This run is retried")
-	submit(tab)
-	g.expectOrder("export 02", "mail 02")
+	submit(tab.Within(4 * stepWithin))
+	g.expectOrder("export 04", "mail 04", "export 05", "mail 05")
 
 	// Each retry of a list has ended before the next side run replaces its results.
 	s.show(tab, "/ui/runs?job=billing&ns=default&state=failed")
@@ -101,10 +101,10 @@ func testRebuild(t *testing.T, s *site) {
 	answer(tab, "rebuild", "when the side run has succeeded")
 	submit(tab.Within(4 * stepWithin))
 	log, _ := os.ReadFile(g.dir + "/log")
-	if strings.HasPrefix(string(log), "export 03") {
-		g.expectOrder("export 03", "mail 03", "export 04", "mail 04")
+	if strings.HasPrefix(string(log), "export 02") {
+		g.expectOrder("export 02", "mail 02", "export 03", "mail 03")
 	} else {
-		g.expectOrder("export 04", "mail 04", "export 03", "mail 03")
+		g.expectOrder("export 03", "mail 03", "export 02", "mail 02")
 	}
 }
 

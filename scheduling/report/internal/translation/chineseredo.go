@@ -63,10 +63,10 @@ var chineseRedo = Locale{
 		"将运行 %[2]s 的任务 %[1]s 视为已完成，只运行其余部分。除非该工作确已完成，且其余部分不需要它的文件，否则不应选择此项。",
 	"Accept that run %s has skipped task %s and the tasks after it. This is wrong if their work is still needed.": "" +
 		"接受运行 %s 跳过了任务 %s 及其后的任务。如果仍需要它们的工作，则不应选择此项。",
-	"Run task %s of job %s for %s again, without starting followers, and then continue run %s. This is wrong if it must not run twice, or if its current results are still needed.": "" +
-		"以不启动下游作业的旁路运行，针对 %[3]s 再次运行作业 %[2]s 的任务 %[1]s，然后继续运行 %[4]s。如果它不能运行两次，或仍需要它当前的结果，则不应选择此项。",
-	"Run only task %s for %s again, and then continue run %s, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.": "" +
-		"只针对 %[2]s 再次运行任务 %[1]s，然后继续运行 %[3]s，不重复其他工作。如果所列任务不能运行两次，或其他任务的结果也已丢失，则不应选择此项。",
+	"For %s, run task %s of job %s again without starting followers, and then continue. This is wrong if it must not run twice, or if its current results are still needed.": "" +
+		"针对 %[1]s，再次运行作业 %[3]s 的任务 %[2]s（不启动下游作业），然后继续。如果它不能运行两次，或仍需要它当前的结果，则不应选择此项。",
+	"For %s, run only task %s again, and then continue, repeating nothing else. This is wrong if a listed task must not run twice, or if another result is gone too.": "" +
+		"针对 %s，只再次运行任务 %s，然后继续，不重复其他工作。如果所列任务不能运行两次，或其他任务的结果也已丢失，则不应选择此项。",
 
 	"job %s was only marked as done, so the results that this job reads may be those of another time": "作业 %s 只是被标记为已完成，因此本作业读取的结果可能属于其他时间",
 	"a time cannot be marked as done unless the approval in task %s was given for it":                 "除非任务 %s 中的审批已针对该时间通过，否则不能将其标记为已完成",

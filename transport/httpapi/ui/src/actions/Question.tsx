@@ -19,7 +19,7 @@ const nameOf = (question: Question) =>
     jobId(question),
     question.doubts.map(({ kind }) => kind),
     // A rebuild is named by its job, so that the rows of a list can share an answer.
-    question.choices.map(({ answer, tasks, run_id, rebuild }) => [answer, tasks, rebuild?.job ?? run_id]),
+    question.choices.map(({ answer, tasks, run_id, rebuilds }) => [answer, tasks, rebuilds?.[0]?.job ?? run_id]),
   ]);
 
 /** The answer that the person has given to a question, if any. */

@@ -92,21 +92,24 @@ async function planMakeUp(request: Request, form: FormData): Promise<MakeUp> {
     if (!choice) continue;
     const isOther = (row: BackfilledJob | UndoneTime) => jobId(row) !== jobId(question);
     try {
-      if (choice.run_id) {
-        const retry = {
-          questions: [],
-          ...(planRebuild(question, choice, { update: true }) ??
-            (await planRetry(choice.run_id, withAnswer({ update: true }, choice), form))),
-        };
-        plan.questions.push(...retry.questions);
-        plan.times = plan.times.filter((time) => time.run_id !== choice.run_id);
+      const addRetry = (id: string, retry: { effect?: ComponentChildren; start: () => Promise<unknown> }) => {
+        plan.times = plan.times.filter((time) => time.run_id !== id);
         plan.others.push(
           <p>
-            {t("This run is retried:")} <RunLink id={choice.run_id} />
+            {t("This run is retried:")} <RunLink id={id} />
           </p>,
           retry.effect,
         );
         steps.push(() => retry.start().then(() => 1));
+      };
+      if (choice.rebuilds) {
+        for (const step of choice.rebuilds) addRetry(step.run_id, planRebuild(question, choice, step, { update: true }));
+        continue;
+      }
+      if (choice.run_id) {
+        const retry = await planRetry(choice.run_id, withAnswer({ update: true }, choice), form);
+        plan.questions.push(...retry.questions);
+        addRetry(choice.run_id, retry);
         continue;
       }
       const { latest: again, ...answer } = withAnswer({}, choice);

@@ -32,7 +32,7 @@ interface Request extends Rebuild {
   tasks?: string[];
 }
 
-async function perform({ tasks, time, ...job }: Request, id: string, options: RetryRun): Promise<Run> {
+async function perform({ tasks, time, run_id: id, ...job }: Request, options: RetryRun): Promise<Run> {
   const side = await starterOf(jobId(job))({ time, tasks });
   const names = { run: side.id, job: jobLabel(jobId(job)) };
   if (shownState(await ended(side).catch(() => side)) !== "succeeded")
@@ -54,9 +54,9 @@ async function perform({ tasks, time, ...job }: Request, id: string, options: Re
 const readers = new Map<JobId, Promise<Run>>();
 
 /** Rebuilds results and retries a run. It first waits for the previous such retry, whose results it would replace. */
-export function rebuildAndRetry(request: Request, id: string, options: RetryRun): Promise<Run> {
+export function rebuildAndRetry(request: Request, options: RetryRun): Promise<Run> {
   const previous = readers.get(jobId(request))?.then(ended, () => undefined);
-  const retry = Promise.resolve(previous).then(() => perform(request, id, options));
+  const retry = Promise.resolve(previous).then(() => perform(request, options));
   readers.set(jobId(request), retry);
   return retry;
 }

@@ -2,7 +2,7 @@
 
 import { Fragment, type ComponentChildren } from "preact";
 import { ApiError, send } from "../api/client";
-import type { Backfilled, Choice, Question, RetryPlan, RetryRun, Run, UnstartedStep } from "../api/schema";
+import type { Backfilled, Choice, Question, Rebuild, RetryPlan, RetryRun, Run, UnstartedStep } from "../api/schema";
 import { Facts, Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
 import { runApi, url } from "../urls";
@@ -106,14 +106,11 @@ async function planDone({ namespace, name: job }: Question, { range }: Choice) {
   return { effect: await heal(true).then((n) => <WillMark n={n} />, refusalOf), start: () => heal(false).then(markedText) };
 }
 
-/** Plans the answer "rebuild". It returns nothing for other answers. */
-export function planRebuild({ namespace }: Question, { rebuild, tasks, run_id }: Choice, options: RetryRun) {
-  if (!rebuild || !run_id) return;
-  return {
-    effect: <p>{t("The retry starts when the side run has succeeded. Keep this page open until then.")}</p>,
-    start: () => rebuildAndRetry({ ...rebuild, namespace, tasks }, run_id, options),
-  };
-}
+/** Plans one step of the answer "rebuild". */
+export const planRebuild = ({ namespace }: Question, { tasks }: Choice, step: Rebuild, options: RetryRun) => ({
+  effect: <p>{t("The retry starts when the side run has succeeded. Keep this page open until then.")}</p>,
+  start: () => rebuildAndRetry({ ...step, namespace, tasks }, options),
+});
 
 export const retryPlanOf = (id: string, options: RetryRun) => send<RetryPlan>("POST", runApi(id, "/retry/plan"), options);
 
@@ -125,7 +122,9 @@ export async function planRetry(id: string, given: RetryRun, form: FormData): Pr
   if (!plan.question) return { questions: [], options, start, effect: <Plan plan={plan} /> };
   const questions = [plan.question];
   if (!choice) return { questions, options, start: () => Promise.reject(new Unanswered()) };
-  const other = choice.answer === "done" ? await planDone(plan.question, choice) : planRebuild(plan.question, choice, given);
+  const step = choice.rebuilds?.[0];
+  const other =
+    choice.answer === "done" ? await planDone(plan.question, choice) : step && planRebuild(plan.question, choice, step, given);
   if (other) return { questions, options, ...other };
   const effect = options.latest ? <NewRun /> : await retryPlanOf(id, options).then((next) => <Plan plan={next} />, refusalOf);
   return { questions, options, start, effect };
