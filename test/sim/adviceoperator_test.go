@@ -137,8 +137,8 @@ func (in *incident) decide(q question, depth int) bool {
 	in.asked[q.flow][fmt.Sprint(times)] = true
 	for _, args := range in.candidates(q, times) {
 		rebuild, command := splitRebuild(args)
-		// The world has no files that pass between jobs, and does not follow a side run that fails.
-		if rebuild != nil && (rebuild[1] != q.flow.name || !in.repaired) {
+		// The world has no files that pass between jobs, and the operator follows only one side run, which must not fail.
+		if rebuild != nil && (rebuild[1] != q.flow.name || !in.repaired || slices.Contains(command, "&&")) {
 			continue
 		}
 		if slices.Equal(in.timesOf(q.flow, command), times) && in.isTruthful(q.flow, times, answerIn(args)) {
@@ -170,7 +170,8 @@ func (in *incident) decide(q question, depth int) bool {
 func (in *incident) candidates(q question, times []time.Time) [][]string {
 	i := slices.IndexFunc(q.commands, func(args []string) bool { return slices.Contains([]string{"keep", "from"}, answerIn(args).kind()) })
 	lost := in.leastRepetition(q.flow, times).from
-	if i < 0 || lost == nil {
+	isExcluded := func(at time.Time) bool { return in.needsNewRun(q.flow, at, answer{from: lost}) }
+	if i < 0 || lost == nil || slices.ContainsFunc(times, isExcluded) {
 		return q.commands
 	}
 	var own []string
