@@ -77,7 +77,7 @@ func updateWaitingRun(c *change, u *RunUpdate, at model.Time) error {
 	return nil
 }
 
-// rebuildRun gives a run of which nothing has started the parameters and tasks of a new run. It keeps its place in the queue
+// rebuildRun gives an unstarted run the parameters and tasks of a new run. It keeps its place in the queue
 // of its job.
 func rebuildRun(c *change, r model.Run, u *RunUpdate, at model.Time) {
 	spec, before := c.currentSpec(r.JobKey()), r
@@ -133,7 +133,7 @@ func queueIfExclusive(c *change, r *model.Run, spec *model.JobSpec) {
 	}
 }
 
-// failUnstarted fails a run of which no node has an attempt. None of its tasks runs, not even one that handles failures.
+// failUnstarted fails a run that has no attempt on any node. It cancels all tasks, including failure handlers.
 func failUnstarted(c *change, r model.Run, reason string, at model.Time) {
 	r.Reason, r.WakeAt = c.clip(reason, model.MaxErrorText), 0
 	for t := range c.Tasks(r.ID) {

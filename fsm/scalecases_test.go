@@ -139,7 +139,8 @@ func runCases() []scaleCase {
 	}
 	updateWaiting := func(s *scaledLab) any {
 		cmd := waitingUpdates(s.store.Read(), s.now)
-		if cmd.Updates = cmd.Updates[:min(len(cmd.Updates), 200)]; len(cmd.Updates) == 0 {
+		cmd.Updates = cmd.Updates[:min(len(cmd.Updates), 200)]
+		if len(cmd.Updates) == 0 {
 			return nil
 		}
 		return cmd

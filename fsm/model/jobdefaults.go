@@ -43,7 +43,7 @@ var triggerOverlapDefault = appliedDefault{
 
 // queuesByDefault reports whether the job's triggers need a queue. A call must not be lost or overtaken. Two runs must not
 // load the same files, which several nodes may see, but a path trigger also waits under the policy of a schedule or a
-// repeat trigger. The runs of a follower must not overwrite each other, but one that waits for its own runs orders them itself.
+// repeat trigger. A follower needs a queue so that its runs do not overwrite each other, unless it already waits for its earlier runs.
 func (s *JobSpec) queuesByDefault() bool {
 	watchesPath := slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerPath })
 	follows := len(s.After) > 0 && !slices.ContainsFunc(s.Tasks, s.waitsForOwnRun)

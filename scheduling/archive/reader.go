@@ -56,7 +56,7 @@ func (a *Archive) Read(v *fsm.View, now model.Time) *Reader {
 }
 
 // WithReplaced returns a reader that shows every version of a record, even if memory has one. A restore brings back the earlier
-// state of a run, so the version that was stored last may not be the one that tells how the run has ended.
+// state of a run, so the newest version may lack the run's real result.
 func (r *Reader) WithReplaced() *Reader {
 	all := *r
 	all.showsReplaced = true

@@ -11,7 +11,7 @@ import (
 // The readers of a job are the jobs that follow it or wait for it. A heal runs one time right after the other, which would
 // replace the results of each before its readers have used them. This file makes the heal wait for those readers.
 //
-// A time waits only for work of earlier times. Such work does not need the later time, so the wait cannot become a deadlock.
+// A time waits only for work that does not depend on it, which is normally the work of earlier times. That prevents deadlocks.
 
 // maxReaders bounds the jobs whose work a heal waits for.
 const maxReaders = 1000
@@ -115,7 +115,7 @@ func (p *Planner) downstreamOf(key model.JobKey) (jobs []model.JobKey, writer st
 	return jobs, writer
 }
 
-// hasWorkFor reports whether a job has work for a time in a range that is under way, and that no pause holds.
+// hasWorkFor reports whether a job has active or queued work for a time in the range. Paused work does not count.
 func (p *Planner) hasWorkFor(key model.JobKey, times model.Range) bool {
 	for run := range p.View.ActiveRuns(key) {
 		if !run.Held && !run.Delayed() && times.Has(run.WorkTime()) {
@@ -139,8 +139,8 @@ func (p *Planner) hasWorkFor(key model.JobKey, times model.Range) bool {
 	return false
 }
 
-// isAtWorkSince reports whether a job has a run from before a time that is running, and waits for nothing else. It reads the current
-// results whatever its run.time is, and it ends by itself.
+// isAtWorkSince reports whether a job has a running run that was created before the given time and has no active wait. Such a run
+// may be reading the current results, and it ends without help from the heal.
 func (p *Planner) isAtWorkSince(key model.JobKey, at model.Time) bool {
 	for run := range p.View.ActiveRuns(key) {
 		if run.CreatedAt < at && run.State == model.RunRunning && len(p.waitsOf(run)) == 0 {
@@ -165,7 +165,7 @@ func (p *Planner) waitsAhead(key model.JobKey, t model.Time) bool {
 	return false
 }
 
-// waitsOf returns what the unfinished tasks of a run and of its called runs wait for, other than a node.
+// waitsOf returns the active waits of a run and of the runs that it has called.
 func (p *Planner) waitsOf(run *model.Run) (waits []*model.Wait) {
 	for rt := range p.View.Tasks(run.ID) {
 		switch s := p.View.Shard(run.ID, rt.Name, 0); {

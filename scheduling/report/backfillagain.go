@@ -34,7 +34,8 @@ func (s *State) keepTimesOfPart(job *PastTimes, req MakeUpRequest) error {
 			part, kept = planned, append(kept, t)
 		}
 	}
-	if job.Times = kept; part != nil {
+	job.Times = kept
+	if part != nil {
 		job.Part = planner.DescribePart(job.JobKey, part)
 	}
 	return nil

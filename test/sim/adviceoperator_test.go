@@ -17,7 +17,7 @@ const maxFollowUps = 5
 var (
 	// advisedCommand matches a command that starts work, with its argument and its flags.
 	advisedCommand = regexp.MustCompile(`rota ((?:heal|retry|backfill|run)\b(?: \w[\w/-]*)?(?: --(?:from|to|since|time|reason|param|task|from-task|mark-done) [\w:+=/-]+| --[a-z-]+)+|retry \w{26})`)
-	// notAdvice matches a command that rota says would be refused, and one that a question or a preview only mentions.
+	// notAdvice matches commands that rota mentions but does not recommend.
 	notAdvice = regexp.MustCompile(`The command "[^"]*" would be refused.*|To settle only this time: .*`)
 	// printedQuestion matches a question, with its run and job or only its job, its doubts, and its answers.
 	printedQuestion = regexp.MustCompile(`(?:Run (\w+) of job|Job) (?:\w+/)?(\S+) needs your decision.*\n((?: +- .*\n)+)((?:\d\. .*\n +rota .*\n)*)`)
@@ -166,7 +166,7 @@ func (in *incident) decide(q question, depth int) bool {
 	return true
 }
 
-// candidates returns the offered commands, followed by one that repeats exactly the tasks whose results are lost.
+// candidates returns the offered commands. If results are lost, it adds a command that repeats only their tasks.
 func (in *incident) candidates(q question, times []time.Time) [][]string {
 	i := slices.IndexFunc(q.commands, func(args []string) bool { return slices.Contains([]string{"keep", "from"}, answerIn(args).kind()) })
 	lost := in.leastRepetition(q.flow, times).from

@@ -8,7 +8,7 @@ import (
 
 // This file decides which answers are truthful, from what the author of a flow knows and can see in the world.
 
-// answer is a way to redo the work of a time. The zero value keeps what has succeeded, and runs the rest.
+// answer describes how a time is made up. The zero value resumes the run without repeating its successful tasks.
 type answer struct {
 	// again repeats everything, and done runs nothing.
 	again, done bool

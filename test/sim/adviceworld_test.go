@@ -172,7 +172,7 @@ func inputsOf(s *step, at time.Time) []*step {
 	return slices.DeleteFunc(slices.Clone(s.needs), func(n *step) bool { return n.result == noResult || !n.hasWorkAt(at) || s.effect == unmounts })
 }
 
-// read reports whether an execution accepts its inputs, and notes one that it accepts although it is wrong.
+// read reports whether an execution can read its inputs. It sets misread if a readable input has the wrong data.
 func (w *world) read(d *execution, workspace string) bool {
 	if up := d.flow.upstream; up != nil && !d.dry && w.lacking(up, d.time) != "" {
 		d.misread = fmt.Sprintf("the data of job %s without its task %s", up.name, w.lacking(up, d.time))

@@ -118,11 +118,11 @@ func checkWorkspace(v *fsm.View, run *model.Run, old, now *model.JobSpec) error 
 // stands in for an old schedule with the same params.
 func schedulesOf(run *model.Run, old, now *model.JobSpec) (set model.ScheduleSet, err error) {
 	if t := run.ScheduledTime(); t != 0 && (old.HasScheduleParams() || now.HasScheduleParams()) {
-		if set = cronspec.Of(now).SchedulesAt(t); set != 0 {
-			return set, nil
+		if due := cronspec.Of(now).SchedulesAt(t); due != 0 {
+			return due, nil
 		}
-		if set = cronspec.Of(old).SchedulesAt(t); set != 0 {
-			return standIns(old, now, set)
+		if wasDue := cronspec.Of(old).SchedulesAt(t); wasDue != 0 {
+			return standIns(old, now, wasDue)
 		}
 	}
 	given := run.GivenParams()
