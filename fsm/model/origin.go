@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strconv"
 )
 
@@ -218,6 +219,16 @@ func (r *Run) WorkTime() Time {
 // Recency returns the time that decides which of two runs of a job is the newer one. It is WorkTime with the jitter,
 // so that it can be compared with the times in the ledger.
 func (r *Run) Recency() Time { return r.WorkTime().Add(r.Jitter) }
+
+// GoneParam returns the first param that the run was given and that a version of its job lacks, or "".
+func (r *Run) GoneParam(now *JobSpec) string {
+	for _, name := range slices.Sorted(maps.Keys(r.GivenParams())) {
+		if now.Param(name) == nil {
+			return name
+		}
+	}
+	return ""
+}
 
 // GivenParams returns the parameters that a user, a call or a notify block set when the run was started. It omits the
 // defaults of the run's version, so that the defaults of a newer version can apply.

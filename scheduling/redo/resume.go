@@ -3,7 +3,6 @@ package redo
 import (
 	"bytes"
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -280,17 +279,7 @@ func (s *resumption) doubtDefaults() {
 
 // doubtGoneParams adds a doubt if the plan's run was given a param that a version lacks. A dry run would become a real one.
 func (p *Planner) doubtGoneParams(plan *Plan, now *model.JobSpec) {
-	if name := GoneParam(plan.run, now); name != "" {
+	if name := plan.run.GoneParam(now); name != "" {
 		plan.doubt(model.DoubtParamGone, p.text("run %s was given the param %q, which the job no longer has", plan.run.ID, name))
 	}
-}
-
-// GoneParam returns the first param that a run was given and that a version of its job lacks, or "".
-func GoneParam(run *model.Run, now *model.JobSpec) string {
-	for _, name := range slices.Sorted(maps.Keys(run.GivenParams())) {
-		if now.Param(name) == nil {
-			return name
-		}
-	}
-	return ""
 }

@@ -88,13 +88,10 @@ func plan(v *fsm.View, sealed *model.Run, now *model.JobSpec) (*fsm.RunUpdate, e
 
 // checkGivenParams refuses a version that would ignore a given value, or that its sender could not have given it to.
 func checkGivenParams(run *model.Run, old, now *model.JobSpec) error {
-	given := run.GivenParams()
-	for _, name := range slices.Sorted(maps.Keys(given)) {
-		if now.Param(name) == nil {
-			return fmt.Errorf("the job no longer has the param %q, which the run was given"+startAnew, name)
-		}
+	if name := run.GoneParam(now); name != "" {
+		return fmt.Errorf("the job no longer has the param %q, which the run was given"+startAnew, name)
 	}
-	if err := now.CheckCarriedParams(old, run, given); err != nil {
+	if err := now.CheckCarriedParams(old, run, run.GivenParams()); err != nil {
 		return fmt.Errorf("the run has a value that an operator may have chosen: %s"+startAnew, model.ProblemOf(run.MaskError(err)))
 	}
 	return nil

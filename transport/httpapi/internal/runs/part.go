@@ -103,7 +103,7 @@ func (a *API) partOfSuccess(r *http.Request, body *api.RetryRun) (runRequest, pa
 		part: &partRequest{Part: redo.Part{RunPart: model.RunPart{Tasks: body.FromTasks}, Keep: body.Keep}, repeats: run},
 	}
 	return request, func(spec *model.JobSpec) (map[string]string, error) {
-		if name := redo.GoneParam(run, spec); name != "" {
+		if name := run.GoneParam(spec); name != "" {
 			return nil, fmt.Errorf(`%w: run %s was given the param %q, which the job no longer has: to run without it, use "rota run %s --from-task TASK"`,
 				model.ErrConflict, run.ID, name, run.JobKey())
 		}
