@@ -52,15 +52,16 @@ func undoneByItself(v *View, row *model.Fire, b *model.Backfill) string {
 // countsAsMissed reports whether a row was skipped although its work was due. That includes the times that a restore has skipped.
 func (v *View) countsAsMissed(row *model.Fire) bool {
 	if row.MayHaveRun() {
-		return v.supports(model.FeatureRestoredUndone) && !v.wasPausedFor(row)
+		return v.supports(model.FeatureRestoredUndone) && !v.isPausedSince(row)
 	}
 	return row.Healable() && IsMissed(v, row)
 }
 
-// wasPausedFor reports whether a job was already paused at the first scheduled time of a row.
-func (v *View) wasPausedFor(row *model.Fire) bool {
+// isPausedSince reports whether a job has been paused from the first scheduled time of a row until now. A restore may have brought
+// that pause back after it had ended, so the row counts as missed once the job is resumed.
+func (v *View) isPausedSince(row *model.Fire) bool {
 	job := v.Job(row.JobKey())
-	return job != nil && row.Upstream == nil && job.PausedAt <= row.ScheduledAt && job.SkippedByPause(row.ScheduledAt)
+	return job != nil && row.Upstream == nil && job.Paused && job.PausedAt <= row.ScheduledAt
 }
 
 // isUnderWay reports whether a run for a time is queued or active, given its row and its request. Both may be nil.

@@ -159,6 +159,9 @@ func (p *pastState) whyUnknown(t undoneTime) string {
 		if !p.knowsRestore[t.job] {
 			return p.state.text("it may have run between a backup and its restore, and the archive lacks that period")
 		}
+		if latest.RunID == "" && t.row.MayHaveRun() && t.row.Upstream == nil && j.Row.PausedAt <= t.Time && j.Row.SkippedByPause(t.Time) {
+			return p.state.text("the job was paused in the backup, so the time may have been skipped on purpose")
+		}
 		// Memory may have an earlier state of the same run, which must not be resumed.
 		if p.isArchived(t.request) && latest.EndedAt >= p.state.losses().RestoredFrom && latest.Result != model.RunSucceeded && !latest.NoWork {
 			return p.state.text("a part of run %s may have succeeded, and only the archive has its result", latest.RunID)

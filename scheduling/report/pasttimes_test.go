@@ -92,6 +92,30 @@ func TestASuccessAfterTheBackupOutlivesTheRestoredRun(t *testing.T) {
 	}
 }
 
+func TestTheTimesOfARestoredPauseAreAskedAboutAfterTheResume(t *testing.T) {
+	w, job := newArchivingWorld(t, model.History{}), fsmtest.Key("a")
+	w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job, Paused: true})
+	var backup bytes.Buffer
+	if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+		t.Fatal(err)
+	}
+	w.now += hour + hour/2
+	w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+	w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+	restoredAt := w.now
+	w.skip("a", model.ReasonRestored, 1)
+	w.now = restoredAt + hour/60
+	for questions := range 2 {
+		for _, s := range []*State{w.world.state(), w.state()} { // without and with the archive
+			plan, err := s.ToMakeUp(MakeUpRequest{Range: model.Range{From: 1}})
+			if err != nil || len(plan.Questions) != questions || len(plan.Listed) != questions {
+				t.Errorf("the heal has the plan %+v, %v; want %d questions", plan, err, questions)
+			}
+		}
+		w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: job})
+	}
+}
+
 // A job is paused in the backup. Before the restore, it is resumed, and a time before and a time after the backup fail.
 func TestFailuresThatARestoredPauseHides(t *testing.T) {
 	w, job := newArchivingWorld(t, model.History{}), fsmtest.Key("a")

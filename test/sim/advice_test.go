@@ -81,9 +81,6 @@ type incident struct {
 	// backup is the path of the backup, and backedUp the number of executions before it.
 	backup   string
 	backedUp int
-	// backedUpAt is the time of the backup, and pausedInBackup has the flows that were paused then.
-	backedUpAt     time.Time
-	pausedInBackup map[*flow]bool
 
 	// asked has the distinct sets of times about which the operator was asked.
 	asked map[*flow]map[string]bool
@@ -128,7 +125,7 @@ func (in *incident) suffer() {
 		in.nextPeriod()
 		if period == backupAt && restoreAt < troubledPeriods {
 			in.must("backup", "save", in.backup)
-			in.backedUp, in.backedUpAt, in.pausedInBackup = len(in.executions), time.Now(), maps.Clone(in.paused)
+			in.backedUp = len(in.executions)
 		}
 		if period == restoreAt {
 			in.restore()
@@ -224,14 +221,6 @@ func (in *incident) restore() {
 		d.forgotten = true
 	}
 	in.restoredAt = time.Now()
-	// As the manual says, a restored pause covers the times since the backup that have had no run.
-	for _, f := range in.flows {
-		for _, at := range in.pastTimes() {
-			if in.pausedInBackup[f] && f.upstream == nil && at.After(in.backedUpAt) {
-				in.excused[flowTime{f, at}] = true
-			}
-		}
-	}
 	maps.DeleteFunc(in.places, func(_ string, d *execution) bool { return d.step.result == inWorkspace })
 	for _, b := range in.bugs {
 		b.fixedAt = time.Time{}

@@ -75,6 +75,8 @@ var chineseRedo = Locale{
 	`job %s must first finish with the current results; if no run replaces the results of another, set make_up = "keep" in job %s`: "" +
 		`作业 %s 必须先用完当前的结果；如果各次运行不会替换彼此的结果，请在作业 %s 中设置 make_up = "keep"`,
 
+	"the job was paused in the backup, so the time may have been skipped on purpose": "作业在备份中处于暂停状态，因此该时间可能是有意跳过的",
+
 	"Mark %s as done, and run nothing. This is wrong unless %s.":                         "将 %s 标记为已完成，不运行任何任务。除非%s，否则不应选择此项。",
 	"Mark the %d times from %s to %s as done, and run nothing. This is wrong unless %s.": "将从 %[2]s 到 %[3]s 的 %[1]d 个时间标记为已完成，不运行任何任务。除非%[4]s，否则不应选择此项。",
 	"all of that work has been done":                                                     "这些工作已全部完成",
