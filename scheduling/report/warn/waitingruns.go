@@ -32,7 +32,8 @@ func (w *warnings) ofWaitingRuns(s *state) {
 				break
 			}
 			if err := runupdate.Check(s.before, run, spec); err != nil {
-				if failed++; failed == 1 {
+				failed++
+				if failed == 1 {
 					first = "run " + run.ID + ", because " + model.ProblemOf(err)
 				}
 			}
