@@ -39,8 +39,8 @@ func isCleanup(t *model.Task) bool { return t.RunIfStopped || t.RunIf == model.R
 
 // HasDoneWork reports whether a new run would repeat work that has succeeded in an ended run, or in the runs that it has called.
 func (v *View) HasDoneWork(r *model.Run) bool {
-	if r.Part != nil { // it stands for the tasks that it has left out
-		return true
+	if r.Part != nil { // it stands for the tasks that it has left out, unless it only marks its time
+		return !r.MarksDone()
 	}
 	for rt := range v.Tasks(r.ID) {
 		if v.TaskHasDoneWork(r, rt) {

@@ -302,3 +302,35 @@ func TestAMarkDoesNotStandInForAnApproval(t *testing.T) {
 		}
 	}
 }
+
+func TestACancelledMarkLeavesItsTimeToBeMadeUp(t *testing.T) {
+	for want, hasFailed := range map[string]bool{"resume": true, "new": false} {
+		l := newLab(t, pipeline()...)
+		at := 19_901 * day
+		var failed *model.Run
+		if hasFailed {
+			failed = l.night(loadFails)
+		}
+		// The mark must wait until the node has given back the job's next run.
+		cur := fsm.First(l.Store.Read().Cursors(job))
+		l.Do(model.OpDecideFires, fsm.DecideFires{At: l.now, Decisions: []fsm.FireDecision{{
+			Job: job, Version: cur.Version, Instant: cur.Next, Next: cur.Next + day, Arm: &fsm.Placement{Node: "n1", Incarnation: 1},
+		}}})
+		l.now += second
+		l.Do(model.OpQueueBackfills, fsm.QueueBackfills{
+			At: l.now, Trigger: model.TriggerBackfill, Again: hasFailed, Failed: hasFailed, Answer: &model.Answer{Done: true},
+			Jobs: []fsm.BackfillJob{{Job: job, Times: []fsm.BackfillTime{{Time: at}}}},
+		})
+		l.Do(model.OpDecideQueuedTime, l.planner().Queued(l.timeToPlan()))
+		id := l.Store.Read().Backfill(job, at).RunID
+		l.Do(model.OpCancelRun, fsm.CancelRun{At: l.now, ID: id})
+		mark := l.Store.Read().Run(id)
+		if !mark.MarksDone() || mark.State != model.RunCancelled {
+			t.Fatalf("the mark is %+v", mark)
+		}
+		plan := l.planner().MakeUp(l.timeOf(mark), Request{})
+		if summary(plan) != want || hasFailed && plan.Resume.ID != failed.ID {
+			t.Errorf("the plan is %s with the retry %+v, want %s", summary(plan), plan.Resume, want)
+		}
+	}
+}
