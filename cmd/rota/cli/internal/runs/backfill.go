@@ -149,7 +149,7 @@ func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *ap
 		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results, and "rota why JOB" the next step`, render.Count(failed, "run"))
 	case done.Undecided > 0:
 		return fmt.Errorf("%s left out and still not done", render.Count(done.Undecided, "time"))
-	case cmd.Flags().Changed("mark-done") && done.Queued > 0:
+	case marksDone(cmd) && done.Queued > 0:
 		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s marked as done.\n", render.Count(done.Queued, "time"))
 	case dropped > 0:
 		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded, and later runs have covered %s.\n", render.Count(max(done.Queued-dropped, 0), "run"), render.Count(dropped, "time"))
@@ -188,7 +188,7 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 		if done.From != 0 {
 			period = "from " + a.FormatTime(done.From) + " to " + a.FormatTime(done.To)
 		}
-		if cmd.Flags().Changed("mark-done") {
+		if marksDone(cmd) {
 			period += ", to be marked as done without running"
 		}
 		fmt.Fprintf(w, "%s %s %s.\n", verb, render.Count(done.Queued, "time"), period)

@@ -22,6 +22,12 @@ func answerFlags(cmd *cobra.Command, answer *model.Answer) {
 	cmd.Flags().BoolVar(&answer.Done, "mark-done", false, "mark the times as done and run nothing, because their work has been done in another way")
 }
 
+// marksDone reports whether a command with answerFlags marks its times as done.
+func marksDone(cmd *cobra.Command) bool {
+	done, _ := cmd.Flags().GetBool("mark-done")
+	return done
+}
+
 // checkAnswer refuses flags that contradict each other. allowsPart is set if --again and --from-task may repeat a part together.
 func checkAnswer(cmd *cobra.Command, answer model.Answer, again, allowsPart bool) error {
 	switch {

@@ -146,7 +146,7 @@ func runReason(r *model.Run, zone *time.Location) string {
 	if r.OmittedFailures > 0 {
 		reason += fmt.Sprintf("; further failed tasks: %d", r.OmittedFailures)
 	}
-	if r.MarksDone() {
+	if r.MarksDone() && r.State == model.RunSucceeded {
 		reason = "marked as done"
 	}
 	if r.Command != "" {

@@ -102,7 +102,7 @@ func (s *runStatus) stateText() string {
 	if reason := s.runReason(); reason != "" {
 		state += ": " + render.Clean(reason)
 	}
-	if r.MarksDone() {
+	if r.MarksDone() && r.State == model.RunSucceeded {
 		state += " (marked as done)"
 	} else if r.Part != nil {
 		state += " (only some tasks)"
