@@ -198,6 +198,9 @@ func CheckReference(name string) error {
 		forms = ReferenceForms("")
 	}
 	advice := strings.Join(forms, ", ")
+	if root == name {
+		advice = fmt.Sprintf("$${%s} for a variable of the shell, or one of %s", name, advice)
+	}
 	if root == "tasks" {
 		advice += " (for the http driver), or jsondecode(tasks.NAME.output).FIELD for a field of JSON"
 	}

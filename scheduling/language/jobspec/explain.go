@@ -18,17 +18,11 @@ import (
 
 // explain adds the fix to a diagnostic of the HCL library that names none.
 func explain(d *hcl.Diagnostic) *hcl.Diagnostic {
-	var fix string
-	switch d.Summary {
-	case "Invalid template control keyword":
-		fix = " %{ begins a template directive in a string. For a literal %{, as in the format of curl -w, write %%{."
-	case invalidEscape:
-		fix = ` In quotes, write a backslash as \\, or use a heredoc (<<-EOT), which has no escapes. Unlike in a crontab, % needs no backslash.`
-	default:
+	if d.Summary != invalidEscape {
 		return d
 	}
 	better := *d
-	better.Detail += fix
+	better.Detail += ` In quotes, write a backslash as \\, or use a heredoc (<<-EOT), which has no escapes. Unlike in a crontab, % needs no backslash.`
 	return &better
 }
 

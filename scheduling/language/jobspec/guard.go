@@ -39,7 +39,7 @@ func checkShape(src Source) *hcl.Diagnostic {
 	if problem := checkCharacters(src, l.tokens); problem != nil {
 		return problem
 	}
-	if problem := cmp.Or(l.unclosed(), checkComplexity(l.tokens)); problem != nil {
+	if problem := cmp.Or(checkShellSyntax(src.Bytes, l.tokens), l.unclosed(), checkComplexity(l.tokens)); problem != nil {
 		return cmp.Or(l.mistakeBefore(problem.Subject.Start.Byte), problem)
 	}
 	return nil

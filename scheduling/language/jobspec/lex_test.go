@@ -27,12 +27,12 @@ func TestMistakesAreReportedWhereTheyStand(t *testing.T) {
 
 func TestParseExplainsUnclosedTexts(t *testing.T) {
 	for text, want := range map[string]string{
-		"/* caf\xe9\n":                                "f:1,1-3: Unclosed comment",
-		"a = <<EOT\n${f(\n1)}\n":                      "f:1,5-7: Unclosed heredoc",
-		"a = <<EOT\n${f(\n1)}\necho ${f##*/}\nEOT\n":  "f:4,6-8: Unclosed template sequence",
-		"a = <<EOT\nx\nEOT":                           "followed by a line break",
-		"b {\n a = <<EOT\nx\necho ${f##*/}\nEOT\n}\n": "f:4,6-8: Unclosed template sequence",
-		"a = <<EOT\n${a}\necho ${HOME\nEOT\n":         "f:3,6-8: Unclosed template sequence",
+		"/* caf\xe9\n":           "f:1,1-3: Unclosed comment",
+		"a = <<EOT\n${f(\n1)}\n": "f:1,5-7: Unclosed heredoc",
+		"a = <<EOT\n${f(\n1)}\necho ${f ##*/}\nEOT\n":  "f:4,6-8: Unclosed template sequence",
+		"a = <<EOT\nx\nEOT":                            "followed by a line break",
+		"b {\n a = <<EOT\nx\necho ${f ##*/}\nEOT\n}\n": "f:4,6-8: Unclosed template sequence",
+		"a = <<EOT\n${a}\necho ${HOME\nEOT\n":          "f:3,6-8: Unclosed template sequence",
 	} {
 		if _, diags := Parse(Source{Name: "f", Bytes: []byte(text)}); len(diags) != 1 || !strings.Contains(diags.Error(), want) {
 			t.Errorf("%q: got %v, want %q", text, diags, want)

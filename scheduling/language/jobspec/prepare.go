@@ -24,6 +24,8 @@ type preparer struct {
 	bound []string
 	// hint is what the author of an unknown reference probably meant.
 	hint string
+	// inText is the part of a string that is being prepared.
+	inText hclsyntax.Expression
 	// refs collects the references to a run where they may stand; else it is nil.
 	refs *runRefs
 	// mayDefer is set once a part has been prepared whose value may be deferred.
@@ -93,9 +95,10 @@ func (p *preparer) template(n hclsyntax.Expression) hclsyntax.Expression {
 	case *hclsyntax.TemplateJoinExpr:
 		return p.made(&hclsyntax.TemplateJoinExpr{Tuple: p.textual(p.expr(n.Tuple), cty.List(cty.String))})
 	case *hclsyntax.TemplateExpr:
-		parts := p.list(n.Parts)
-		for i := range parts {
-			parts[i] = p.textual(parts[i], cty.String)
+		parts := make([]hclsyntax.Expression, len(n.Parts))
+		for i, part := range n.Parts {
+			p.inText = part
+			parts[i] = p.textual(p.expr(part), cty.String)
 		}
 		template := &hclsyntax.TemplateExpr{Parts: parts, SrcRange: n.SrcRange}
 		if p.mayDefer {
@@ -260,7 +263,7 @@ func (p *preparer) access(n hclsyntax.Expression) hclsyntax.Expression {
 // inside of one. %[1]s is the reference's first word.
 const (
 	quotesHint = `To write a word, put it in quotes: "%[1]s".`
-	shellHint  = "For a variable of the shell, write $%[1]s, or $${%[1]s}."
+	shellHint  = "For a variable of the shell, write $%[1]s, or $${%[1]s}." + useFile
 )
 
 // reservedNames begin references, and cannot be bound to other things.
@@ -273,6 +276,8 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	switch {
 	case slices.Contains(p.bound, root), p.scope.binds(root):
 		return p.variable(n, p.scope.deferred)
+	case p.inText == hclsyntax.Expression(n) && len(n.Traversal) == 1 && slices.Contains(reservedNames, root):
+		stop(n.SrcRange, "Incomplete reference", "%s must be followed by a name, as in %[1]s.name. "+shellHint, root)
 	case root == "var":
 		checkNamed(p, n, p.env.vars, p.env.failedVars, "variable", `variable "%s" {}`)
 		return p.part(n)

@@ -7,7 +7,7 @@ job "expressions" {
     output_limit = 10 * 1024 * 1024
     weight       = 2 + 2
     timeout      = null
-    env          = { ("KEY_${1}") = "v", "b" : "w" }
+    env          = { ("KEY_${0 + 1}") = "v", "b" : "w" }
     depends_on   = []
   }
 }
