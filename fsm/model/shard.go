@@ -91,8 +91,8 @@ type Attempt struct {
 	Truncated bool `codec:"tr,omitempty" json:"truncated,omitempty"`
 	// OutputBytes is the size of both streams after masking, including parts that were not kept. It is 0 if it is unknown.
 	OutputBytes int64 `codec:"ob,omitempty" json:"output_bytes,omitempty"`
-	// ErrorLine is the line of output that is most likely to explain why the attempt did not succeed, which is usually the
-	// last line of its standard error. It has at most 200 bytes.
+	// ErrorLine explains why the attempt did not succeed: the exception of a stack trace, the signal that ended a command,
+	// or the last significant line of error output. It has at most 200 bytes.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
 	// WasIdle is true once the attempt has reached the idle_timeout of a task whose on_idle is alert.
 	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`

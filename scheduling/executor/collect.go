@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
@@ -20,18 +21,22 @@ func (e *Engine) collectEnded() {
 	v := e.cfg.State.Read()
 	caughtUp := e.cfg.Lease.CaughtUp(v.Index())
 	type ended struct {
-		report fsm.AttemptReport
-		answer *httpcall.Result
+		report  fsm.AttemptReport
+		answer  *httpcall.Result
+		printed *errorline.Output
 	}
 	e.mu.Lock()
 	todo := map[*attempt]ended{}
 	for ref, a := range e.attempts {
 		if a.uncollected && (caughtUp || v.Run(ref.RunID) != nil) {
-			todo[a] = ended{*a.report, a.answer}
+			todo[a] = ended{*a.report, a.answer, a.printed}
 		}
 	}
 	e.mu.Unlock()
 	for a, one := range todo {
+		if one.printed != nil {
+			one.report.ErrorLine = e.errorLine(&one.report, *one.printed)
+		}
 		secrets := e.collectOutput(&one.report, one.answer) // reads files: not under the lock
 		if hasText(&one.report) {
 			secrets = append(e.secretsOf(one.report.AttemptRef), secrets...)
@@ -44,9 +49,28 @@ func (e *Engine) collectEnded() {
 			one.report.Masked = maskedOutput(&one.report, set)
 		}
 		e.mu.Lock()
-		a.report, a.answer, a.uncollected = &one.report, nil, false
+		a.report, a.answer, a.printed, a.uncollected = &one.report, nil, nil, false
 		e.mu.Unlock()
 	}
+}
+
+func printedBy(r *proc.Result) *errorline.Output {
+	return &errorline.Output{Tail: r.Tail, ErrorTail: r.ErrorTail}
+}
+
+// errorLine chooses the line that explains a failure. It reads the stored output if a trace is longer than the tail.
+func (e *Engine) errorLine(r *fsm.AttemptReport, printed errorline.Output) string {
+	if r.OutputError == "" { // otherwise the files may lack the end
+		printed.Read = func(stderr bool, n int) []byte {
+			stream := proc.Stdout
+			if stderr {
+				stream = proc.Stderr
+			}
+			end, _ := proc.OpenLogs(e.outputDir(r.AttemptRef)).Tail(stream, n) // without the files, the tail decides
+			return end.Data
+		}
+	}
+	return errorline.Choose(r.ExitResult, printed)
 }
 
 // collectOutput puts into the report of an attempt what later tasks read of its output: of

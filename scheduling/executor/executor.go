@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
@@ -171,6 +172,8 @@ type attempt struct {
 	ofOpenRun bool
 	// uncollected: what later tasks read of the output is not in report yet.
 	uncollected bool
+	// printed is the end of the output of a process or a handler, until its error line is chosen.
+	printed *errorline.Output
 	// answer is that of a call, until its output is collected.
 	answer *httpcall.Result
 	// holdUntil is the monotonic time before which report does not go out.
@@ -287,7 +290,7 @@ func (e *Engine) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 	case st.State == proc.Tombstoned:
 		return &attempt{state: tombstoned, report: &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportKind(st.Note)}}
 	case st.Result != nil:
-		return &attempt{state: ended, dir: st.OutputDir, report: e.endReport(ref, st.Result), uncollected: true}
+		return &attempt{state: ended, dir: st.OutputDir, report: e.endReport(ref, st.Result), printed: printedBy(st.Result), uncollected: true}
 	}
 	return &attempt{state: live, adopted: true, dir: st.OutputDir, report: &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: e.clusterTime(st.StartedMono),
@@ -305,11 +308,11 @@ func (e *Engine) Ended(r proc.Result) {
 	}
 	e.cfg.Logger.Debug("attempt ended", "attempt", ref, "outcome", r.Outcome, "exit_code", r.ExitCode)
 	e.warnMissingOutput(ref, r.OutputError)
-	e.end(ref, e.endReport(ref, &r))
+	e.end(ref, e.endReport(ref, &r), printedBy(&r))
 }
 
-// end notes that an attempt is over, and what the leader must hear of it.
-func (e *Engine) end(ref model.AttemptRef, report *fsm.AttemptReport) {
+// end notes that an attempt is over, and what the leader must hear of it. printed may be nil.
+func (e *Engine) end(ref model.AttemptRef, report *fsm.AttemptReport, printed *errorline.Output) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	if a == nil {
@@ -322,6 +325,7 @@ func (e *Engine) end(ref model.AttemptRef, report *fsm.AttemptReport) {
 	// A program that ends at once can end before the answer to its start came.
 	report.EndedAt = max(report.EndedAt, a.startedAt)
 	a.state, a.report, a.sentAt, a.holdUntil, a.uncollected = ended, report, 0, 0, true
+	a.printed = printed
 	e.mu.Unlock()
 	tick.Wake(e.send)
 	e.wakeReconciler()
@@ -374,9 +378,6 @@ func (e *Engine) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptRep
 	rep.OOM = r.OOM && !e.exitCodeDecides(ref, r.ExitResult)
 	rep.Fault = e.faultOf(ref, r)
 	rep.Used = useOf(r)
-	if r.Outcome != model.AttemptSucceeded {
-		rep.ErrorLine = r.ErrorLine()
-	}
 	if r.Outcome == model.AttemptKilled {
 		rep.Kind, rep.Error = fsm.ReportKilled, "killed on its node: "+whyKilled(r.Reason)
 	}

@@ -159,7 +159,7 @@ func (e *Engine) trial(ctx context.Context, id string, kind model.StartKind) (pr
 	case err != nil:
 		return r, errors.New(refusalText(id, err))
 	}
-	return r, commandError(&r)
+	return r, commandError(&r, nil)
 }
 
 func (e *Engine) probeRequest(id string, kind model.StartKind) proc.StartRequest {

@@ -333,7 +333,7 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	f.e.mu.Lock()
 	a.answer = answer
 	f.e.mu.Unlock()
-	f.e.end(f.ref, report)
+	f.e.end(f.ref, report, printedBy(&r))
 }
 
 // open returns a result with its message, which may be sealed. It returns nil for nil.
@@ -368,7 +368,7 @@ func (f *follower) reportLost(ctx context.Context) {
 	report := f.e.endReport(f.ref, &r)
 	f.identifyIn(report)
 	report.Kind = fsm.ReportLost
-	f.e.end(f.ref, report)
+	f.e.end(f.ref, report, printedBy(&r))
 }
 
 // abandon stops following the call without a report.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -42,8 +43,7 @@ func (e *Engine) RunCommand(ctx context.Context, c model.Program) error {
 		return err
 	}
 	set := mask.New(c.Secrets)
-	r.Tail = set.Tail(r.Tail, proc.TailBytes)
-	return set.Error(commandError(&r))
+	return set.Error(commandError(&r, set))
 }
 
 // runToEnd starts a process that is no attempt, and waits for its result. Its ID begins with commandPrefix.
@@ -129,8 +129,8 @@ func (e *Engine) forgetCommand(ctx context.Context, id string) {
 	}
 }
 
-// commandError says why a command did not succeed; nil if it did.
-func commandError(r *proc.Result) error {
+// commandError says why a command did not succeed; nil if it did. secrets may be nil.
+func commandError(r *proc.Result, secrets *mask.Set) error {
 	var what string
 	exited := false
 	switch {
@@ -145,26 +145,10 @@ func commandError(r *proc.Result) error {
 	default:
 		what, exited = fmt.Sprintf("exit code %d", r.ExitCode), true
 	}
-	if tail := endOf(r.Tail); tail != "" {
-		what += ": " + tail
-	}
+	line := secrets.Tail([]byte(errorline.Choose(r.ExitResult, *printedBy(r))), proc.TailBytes)
+	what = errorline.Join(what, model.ActivityText(string(line)))
 	if exited {
 		return &model.ExitError{Code: r.ExitCode, Message: what}
 	}
 	return errors.New(what)
-}
-
-// maxTailShown bounds the output that an error shows.
-const maxTailShown = 200
-
-// endOf returns the last line of an output.
-func endOf(tail []byte) string {
-	text := strings.TrimSpace(strings.ToValidUTF8(string(tail), "?"))
-	if i := strings.LastIndexByte(text, '\n'); i >= 0 {
-		text = text[i+1:]
-	}
-	if len(text) > maxTailShown {
-		text = strings.ToValidUTF8(text[:maxTailShown], "") + "…"
-	}
-	return text
 }

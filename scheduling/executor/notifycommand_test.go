@@ -22,10 +22,10 @@ func TestCommandError(t *testing.T) {
 		{proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, Signal: "SIGSEGV"}}, "killed by SIGSEGV"},
 		{proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptTimeout, ExitCode: -1, Signal: "SIGKILL"}}, "killed at its timeout"},
 		{proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, Error: "no such file"}, "could not be started: no such file"},
-		{proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte(strings.Repeat("x", 999))}, "exit code 1: " + strings.Repeat("x", maxTailShown) + "…"},
+		{proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte(strings.Repeat("x", 999))}, "exit code 1: " + strings.Repeat("x", model.MaxActivityText)},
 	} {
 		got := ""
-		if err := commandError(&c.r); err != nil {
+		if err := commandError(&c.r, nil); err != nil {
 			got = err.Error()
 		}
 		if got != c.want {

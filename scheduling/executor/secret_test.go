@@ -183,6 +183,21 @@ func TestErrorLineIsMaskedBeforeItIsShortened(t *testing.T) {
 	})
 }
 
+func TestErrorLineOfALongTraceIsReadFromTheOutputAndMasked(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a", task: model.Task{Env: map[string]string{"DB": "${secrets.db}"}}})
+		r.after(2 * time.Second)
+		trace := "java.sql.SQLException: s3cret-\x1b[0mdefault-db was refused\n" + strings.Repeat("\tat db.Pool.open(Pool.java:42)\n", 1000)
+		r.print(r.outputDir(ref), trace)
+		failure := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}
+		r.procs.endWith(ref, proc.Result{ExitResult: failure, Tail: []byte(trace[len(trace)-proc.TailBytes:])})
+		r.after(time.Second)
+		if got := r.shard(ref.RunID).LastAttempt().ErrorLine; got != "java.sql.SQLException: (redacted) was refused" {
+			t.Errorf("the line is %q", got)
+		}
+	})
+}
+
 func shownURL(t *testing.T, sc *scope, url string) string {
 	t.Helper()
 	task := &model.Task{HTTP: &model.HTTPCall{URL: url}}

@@ -267,7 +267,7 @@ func (e *Engine) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *att
 func (e *Engine) failStart(ref model.AttemptRef, err error) {
 	report := e.unstartedReport(ref, err.Error())
 	report.Final = isFinal(err)
-	e.end(ref, report)
+	e.end(ref, report, nil)
 }
 
 // endUnstarted reports a failed start for which the process manager has recorded no result. The parameter fault says
@@ -275,7 +275,7 @@ func (e *Engine) failStart(ref model.AttemptRef, err error) {
 func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)
 	report.Fault = fault
-	e.end(ref, report)
+	e.end(ref, report, nil)
 }
 
 func (e *Engine) unstartedReport(ref model.AttemptRef, why string) *fsm.AttemptReport {

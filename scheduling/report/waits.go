@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -50,8 +51,8 @@ func (e *explanation) waits(r *model.Run) {
 		cause := e.state.WaitCause(s)
 		cause.Text = s.Name() + ": " + cause.Text
 		e.because(cause)
-		if s.Wait.Is(model.WaitPoll) {
-			e.lastOutput(s.LastAttempt())
+		if line := errorline.Of(s.LastAttempt()); line != "" && s.Wait.Is(model.WaitPoll) {
+			e.quoteOutput(e.text("Last output: %s", line))
 		}
 		e.otherRun(cause)
 		e.pausedCall(s)

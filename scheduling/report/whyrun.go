@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/query"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
@@ -288,7 +289,7 @@ func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) 
 		e.suggest("To see the changes: rota diff %s", e.argument())
 	}
 	if s != nil {
-		e.lastOutput(s.LastAttempt())
+		e.quoteErrorLine(s.LastAttempt())
 	}
 	if stats != nil && stats.FailedInRow > 1 && stats.FailingSince != 0 && r.EndedAt >= stats.FailingSince {
 		e.detail("%d runs in a row have failed since %s.", stats.FailedInRow, stats.FailingSince.Seconds())
@@ -303,9 +304,9 @@ func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) 
 	e.suggestRetry(r)
 }
 
-func (e *explanation) lastOutput(a *model.Attempt) {
-	if line := translation.LastLine(a); line != "" {
-		e.quoteOutput(e.text("Last output: %s", line))
+func (e *explanation) quoteErrorLine(a *model.Attempt) {
+	if line := errorline.Of(a); line != "" {
+		e.quoteOutput(e.text("Failed with: %s", line))
 	}
 }
 

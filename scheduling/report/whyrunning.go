@@ -59,7 +59,7 @@ func (e *explanation) failedShard(r *model.Run) {
 	if task.Failed > 1 {
 		e.line("%d of the task's %d shards have failed", task.Failed, task.Shards)
 	}
-	e.lastOutput(a)
+	e.quoteErrorLine(a)
 	if task.State == model.TaskRunning {
 		e.suggest("To retry the failed shards now: rota retry %s --task %s", r.ID, s.Task)
 	}

@@ -28,7 +28,7 @@ type FailureGroup struct {
 	Runs int `json:"runs"`
 	// FirstAt is the time at which the first of the runs ended.
 	FirstAt model.Time `json:"first_at"`
-	// ErrorLine is the last line of error output of the latest run.
+	// ErrorLine is the error_line of the latest run.
 	ErrorLine string `json:"error_line,omitempty"`
 	// Failure explains why the latest run failed.
 	Failure *model.Cause `json:"failure,omitempty"`

@@ -333,6 +333,13 @@ func TestARunIsBlockedOnlyWithoutProgress(t *testing.T) {
 	c.want(1e9, "degraded run_waiting graph")
 }
 
+func TestWhyNamesTheExceptionOfATrace(t *testing.T) {
+	c := newClinic(t)
+	c.job("load", func(*model.JobSpec, *model.Task) {})
+	c.run("load", "r1")(model.AttemptFailed, "java.io.IOException: disk full\n\tat A.main(A.java:2)\n\t... 23 more\n")
+	c.wantWhy("load", "Failed with: java.io.IOException: disk full")
+}
+
 func TestWaitsAreInformationUntilTheyAreOverdue(t *testing.T) {
 	c := newClinic(t)
 	c.job("feed", func(_ *model.JobSpec, t *model.Task) { t.Poll = &model.Poll{Every: anHour, Timeout: 20 * anHour} })

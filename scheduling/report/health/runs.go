@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
@@ -175,7 +176,7 @@ func (h *Health) describeWait(s *model.Shard, w intendedWait) (text string) {
 		text += h.text(", and times out at %s", w.deadline.Seconds())
 	}
 	if w.kind == model.ProblemPoll && len(s.Past) > 0 && !h.forAlerts {
-		if line := translation.LastLine(&s.Past[len(s.Past)-1]); line != "" {
+		if line := errorline.Of(&s.Past[len(s.Past)-1]); line != "" {
 			text += h.text("; the last poll printed: %s", line)
 		}
 	}

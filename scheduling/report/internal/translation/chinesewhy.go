@@ -141,6 +141,7 @@ var chineseWhy = Locale{
 	"To retry it with version %d: rota retry %s. ":                                     "使用版本 %d 重试：rota retry %s。",
 	`%sThe command "rota retry %s --update" would be refused now: %s`:                  "%s命令“rota retry %s --update”现在会被拒绝：%s",
 	`%sThe command "rota retry %s" would be refused now: %s`:                           "%s命令“rota retry %s”现在会被拒绝：%s",
+	"Failed with: %s":                                    "错误信息：%s",
 	"Last output: %s":                                    "最后输出：%s",
 	"its expected_duration is %s%s":                      "其 expected_duration 为 %s%s",
 	"its long-term average is %s%s":                      "长期平均耗时 %s%s",

@@ -1,9 +1,7 @@
 package translation
 
 import (
-	"bytes"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -50,13 +48,4 @@ func ArgumentOf(key model.JobKey) string {
 		return key.Name
 	}
 	return key.Name + " --namespace " + key.Namespace
-}
-
-// maxOutput bounds the line of output that is shown, in bytes.
-const maxOutput = 200
-
-// LastLine returns the start of the last line that an attempt printed, or "".
-func LastLine(a *model.Attempt) string {
-	tail := bytes.TrimSpace(a.Tail)
-	return model.ClipWhole(strings.ToValidUTF8(string(tail[bytes.LastIndexAny(tail, "\r\n")+1:]), "?"), maxOutput)
 }
