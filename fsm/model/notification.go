@@ -112,6 +112,8 @@ type Event struct {
 	*EventAttempt `codec:"a,omitempty"`
 	// Tail is the end of that attempt's output.
 	Tail []byte `codec:"t,omitempty" json:"-"`
+	// ErrorLine is the error_line of that attempt. It is added when a message is sent.
+	ErrorLine string `codec:"-" json:"error_line,omitempty"`
 	// Subject is the node, receiver or other object that an event of the cluster or the event problem concerns. The
 	// reason of such an event is a complete sentence.
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`

@@ -38,7 +38,7 @@ func TestMessage(t *testing.T) {
 		want := `{"schema":1,"id":"` + id + `","event":"failure","occurred_at":"` + at + `","namespace":"default","job":"j","version":1,` +
 			`"run_id":"run-1","trigger":"manual","scheduled_at":null,"started_at":"` + at + `","ended_at":"` + at + `","state":"failed",` +
 			`"reason":"exit code 7","task":"t","shard":0,"attempt":1,"node":"n1","outcome":"failed","exit_code":7,` +
-			`"output_tail":"disk\u0000 full�\n","link":"/v1/runs/run-1"}`
+			`"error_line":"disk  full?","output_tail":"disk\u0000 full�\n","link":"/v1/runs/run-1"}`
 		if diff := cmp.Diff(want, string(got[0].body)); diff != "" {
 			t.Errorf("body (-want +got):\n%s", diff)
 		}

@@ -3,6 +3,8 @@ package notifier
 import (
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -18,7 +20,7 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 			shown[i].Reason = model.HideStoredAdminText(shown[i].Reason)
 		}
 		if spec.NoOutput || version == nil { // without its version, the secrets of a job are not known
-			shown[i].Tail = nil
+			shown[i].Tail, shown[i].ErrorLine = nil, ""
 		}
 		// To programs, the recovery of a job means that a run has succeeded. Incident services match it by its job.
 		if item.Problem != nil && item.Name == model.EventRecovered && !model.ReceiverKindOf(spec.Kind).Incidents {
@@ -122,6 +124,19 @@ func (n *Notifier) masked(item *model.Notification) *model.Notification {
 	if item.EventAttempt != nil {
 		attempt := *item.EventAttempt
 		attempt.Error, out.EventAttempt = set.Message(attempt.Error), &attempt
+		out.ErrorLine = set.Message(errorline.Of(attemptOf(v, &out.Event)))
 	}
 	return &out
+}
+
+// attemptOf returns the attempt that an event concerns. If the state no longer has it, the event's copy stands in.
+func attemptOf(v *fsm.View, e *model.Event) *model.Attempt {
+	if s := v.Shard(e.RunID, e.Task, e.Shard); s != nil {
+		for _, a := range append([]model.Attempt{s.Current}, s.Past...) {
+			if a.Number == e.Attempt && a.ExitResult == e.ExitResult && a.ErrorLine != "" {
+				return &a
+			}
+		}
+	}
+	return &model.Attempt{ExitResult: e.ExitResult, Error: e.Error, Tail: e.Tail}
 }

@@ -26,6 +26,21 @@ func TestOutputLeavesWithoutSecrets(t *testing.T) {
 	})
 }
 
+func TestAlertsShowTheStoredErrorLine(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, nil)
+		silent := r.service("silent", model.ReceiverWebhook, func(spec *model.ReceiverSpec) { spec.NoOutput = true })
+		r.job("a")
+		defer r.lead()()
+		r.errorLine = "java.io.IOException: certificate expired"
+		r.end("a")
+		r.wantTexts(chat, "Reason: exit code 7: "+r.errorLine)
+		if r.wantTexts(silent, "failure"); strings.Contains(silent.Texts()[0], "certificate") {
+			t.Errorf("with no_output: %s", silent.Texts()[0])
+		}
+	})
+}
+
 func TestSecretSavedWithAByteOrderMark(t *testing.T) {
 	bubble(t, func(r *rig) {
 		chat := r.service("chat", model.ReceiverSlack, func(spec *model.ReceiverSpec) {

@@ -35,6 +35,9 @@ var errNoQuorum = errors.New("no quorum, on purpose")
 // rig is a log in memory with its store, and receivers on a network of pipes. It
 // lives in a synctest bubble.
 type rig struct {
+	// errorLine is reported for the attempts that end.
+	errorLine string
+
 	t     *testing.T
 	store *fsm.Store
 	net   *network
@@ -194,6 +197,7 @@ func (r *rig) finish(job, outcome string) string {
 	ref.Attempt = 1
 	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome, ExitCode: 7}, Tail: []byte("disk\x00 full\xff\n"),
+		ErrorLine: r.errorLine,
 	}}})
 	return id
 }

@@ -47,7 +47,7 @@ type GroupMessage struct {
 	GroupID string `json:"group_id"`
 	// Summary is a line for people.
 	Summary string `json:"summary"`
-	// Events are the first 100 at most, without output. EventCount counts all, with their repeats.
+	// Events are the first 100 at most, without output_tail. EventCount counts all, with their repeats.
 	Events     []GroupEvent `json:"events"`
 	EventCount int          `json:"event_count"`
 	// Omitted counts the notifications that were dropped before these.

@@ -41,7 +41,8 @@ func (b *Batch) shortened() *Batch {
 	items := make([]*model.Notification, len(b.Items))
 	for i, item := range b.Items {
 		n := *item
-		if n.Tail = nil; b.withoutDetails() {
+		n.Tail, n.ErrorLine = nil, ""
+		if b.withoutDetails() {
 			n.Reason, n.Cause = "", ""
 			if n.Group != nil {
 				n.Group = &model.ParamGroup{ID: n.Group.ID}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -225,7 +226,7 @@ func (l locale) reasonOf(e *model.Event) string {
 	case e.Cause != "":
 		return e.Reason + ": " + e.Cause
 	case e.Name != model.EventMissed:
-		return l.reason(e.Reason)
+		return errorline.Join(l.reason(e.Reason), e.ErrorLine)
 	}
 	switch e.Reason {
 	case model.ReasonOverlap:
