@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -17,6 +18,27 @@ func Cause(failure, wait *model.Cause, started model.Time) string {
 		return "late: " + wait.Text
 	}
 	return cmp.Or(failure, wait).String()
+}
+
+// Failure returns why a run did not succeed, with the error line of each failed task. For any other run, it
+// returns the run's reason.
+func Failure(r *model.Run) string {
+	text := errorline.Join(cmp.Or(r.Failure.String(), r.Reason), r.ErrorLine)
+	for _, other := range r.OtherFailures {
+		text += "; " + errorline.Join(other.Failure.String(), other.ErrorLine)
+	}
+	if r.OmittedFailures > 0 {
+		text += fmt.Sprintf("; further failed tasks: %d", r.OmittedFailures)
+	}
+	return text
+}
+
+// WithErrorLine appends to a reason the line that explains an attempt, unless that attempt has succeeded.
+func WithErrorLine(reason string, a *model.Attempt) string {
+	if a.Outcome == model.AttemptSucceeded { // it has a line if exit_codes made it a success
+		return reason
+	}
+	return errorline.Join(reason, errorline.Of(a))
 }
 
 // paramWidth is how much of a parameter's value a table shows, in columns. JSON output has the whole value.

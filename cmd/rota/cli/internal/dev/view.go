@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -160,7 +161,7 @@ func (m *overview) runTable(now time.Time, limit int) *render.Table {
 		shown++
 		t.Add(render.Text(row.instant().Time().In(now.Location()).Format(clock)), render.Text(r.JobKey().String()),
 			render.State(r.ShownState()), render.Text(row.node), render.Text(row.late()),
-			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)), render.Text(r.ID), render.Text(r.Reason))
+			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)), render.Text(r.ID), render.Text(describe.Failure(r)))
 	}
 	return t
 }
@@ -180,7 +181,7 @@ func runLine(now time.Time, jobWidth int, row *runRow) string {
 	if late != "" {
 		late += " late" // these lines have no header, and a bare figure would look like a duration
 	}
-	return plainLine(now, render.Pad(r.JobKey().String(), jobWidth), r.ID, string(r.State), row.node, late, r.Reason)
+	return plainLine(now, render.Pad(r.JobKey().String(), jobWidth), r.ID, string(r.State), row.node, late, describe.Failure(r))
 }
 
 // fireLine is a fire that was skipped, in the same columns.

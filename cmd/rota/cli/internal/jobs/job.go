@@ -87,6 +87,9 @@ func writeJob(w *app.Output, job *api.Job, now time.Time) {
 			text += fmt.Sprintf("; failed since the last success: %d", n)
 		}
 		line("Last ended", text)
+		if run.State == model.RunFailed {
+			line("Cause", describe.Failure(run))
+		}
 	}
 	line("Fires", statsText(job.Stats))
 	if job.Spec != nil {

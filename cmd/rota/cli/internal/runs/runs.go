@@ -133,18 +133,9 @@ func nodesOf(r *model.Run, separator string) string {
 // runReason explains why a run failed, is waiting or was late. If the run does the work of a past scheduled time, as
 // the runs of a backfill do, the explanation begins with that time.
 func runReason(r *model.Run, zone *time.Location) string {
-	reason := cmp.Or(describe.Cause(r.Failure, r.Cause, r.StartedAt), r.Reason)
-	if r.ErrorLine != "" {
-		reason += ": " + r.ErrorLine
-	}
-	for _, other := range r.OtherFailures {
-		reason += "; " + other.Failure.String()
-		if other.ErrorLine != "" {
-			reason += ": " + other.ErrorLine
-		}
-	}
-	if r.OmittedFailures > 0 {
-		reason += fmt.Sprintf("; further failed tasks: %d", r.OmittedFailures)
+	reason := describe.Failure(r)
+	if r.Failure == nil {
+		reason = cmp.Or(describe.Cause(nil, r.Cause, r.StartedAt), reason)
 	}
 	if r.MarksDone() && r.State == model.RunSucceeded {
 		reason = "marked as done"

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -184,11 +185,11 @@ func paramsText(params map[string]string) string {
 // of the first task that failed.
 func (s *runStatus) runReason() string {
 	if s.run.Reason != "" || s.run.State != model.RunFailed {
-		return s.run.Reason
+		return errorline.Join(s.run.Reason, s.run.ErrorLine)
 	}
 	for i := range s.run.Tasks {
 		if t := &s.run.Tasks[i]; t.State == model.TaskFailed && (s.run.Failure == nil || cmp.Or(s.run.Failure.Task, t.Name) == t.Name) {
-			return fmt.Sprintf("task %s: %s", t.Name, t.Reason)
+			return errorline.Join(fmt.Sprintf("task %s: %s", t.Name, t.Reason), s.run.ErrorLine)
 		}
 	}
 	return ""
@@ -345,7 +346,7 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 			s.noteFailedStart(shard.Task, past)
 			continue
 		}
-		s.addAttempt(t, shard, past, past.Outcome, s.nodeName(past.Node), past.WhyEnded())
+		s.addAttempt(t, shard, past, past.Outcome, s.nodeName(past.Node), describe.WithErrorLine(past.WhyEnded(), past))
 	}
 	shown := shownShard(shard)
 	current, node := shown.Current, shown.NodeName

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -32,9 +33,9 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 	case shard.Wait != nil || shard.Opener && shard.State.Held():
 		return waitText(shard, s.now.Location())
 	case shard.Current.Error != "" && shard.Reason != "" && !strings.Contains(shard.Reason, shard.Current.Error):
-		return shard.Reason + ": " + shard.Current.Error
+		return describe.WithErrorLine(shard.Reason+": "+shard.Current.Error, &shard.Current)
 	case shard.Reason != "":
-		return shard.Reason
+		return describe.WithErrorLine(shard.Reason, &shard.Current)
 	case shard.Current.Error != "":
 		return shard.Current.Error
 	case shard.Child != "":

@@ -158,6 +158,9 @@ func taskResults(run *api.Run, trial *try.Trial, now time.Time) *render.Table {
 	for i := range run.Tasks {
 		task := &run.Tasks[i]
 		why := task.Reason
+		if j := slices.IndexFunc(task.Items, func(s api.Shard) bool { return s.State == model.ShardFailed }); j >= 0 {
+			why = describe.WithErrorLine(why, task.Items[j].LastAttempt())
+		}
 		if trial.IsStubbed(task.Name) {
 			why = describe.Joined("stubbed", why)
 		}
