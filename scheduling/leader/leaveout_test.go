@@ -148,6 +148,29 @@ func TestAGateWithoutNodesIsCutAgain(t *testing.T) {
 	})
 }
 
+func TestACommandGivesUpWhenNoNodeIsAvailable(t *testing.T) {
+	for _, silence := range []time.Duration{0, 2 * time.Second, 7 * time.Second} {
+		withPerNodeJob(t, func(*model.JobSpec) {}, func(s *perNodeScene) {
+			s.after(10 * time.Second)
+			s.stops["n2"]()
+			s.after(silence)
+			spec := specOf("command")
+			spec.Tasks[0].Shards = &model.Shards{PerNode: true, AbsentNodes: model.AbsentFail}
+			spec.Tasks[0].OnNodeLoss, spec.Tasks[0].StopAfter = model.OnLossFail, model.Duration(40*time.Second)
+			selection := &model.RunSelection{NodeSelection: model.NodeSelection{Names: []string{"n2"}}}
+			s.apply(model.OpRunCommand, fsm.RunCommand{Start: fsm.StartRun{At: s.now(), ID: "c1", Job: spec.Key(), Selection: selection}, Spec: spec, Line: "id"})
+			s.after(20 * time.Second)
+			if run := s.store.Read().Run("c1"); run == nil || run.State.Ended() {
+				t.Errorf("after a silence of %s, the command has not waited for a restart", silence)
+			}
+			s.after(40 * time.Second)
+			if run := s.store.Read().Run("c1"); run != nil && !run.State.Ended() { // an ended command leaves the state
+				t.Errorf("after a silence of %s, the run is %s", silence, run.State)
+			}
+		})
+	}
+}
+
 func TestTheCallForAnAbsentNodeIsLeftOut(t *testing.T) {
 	for name, tt := range map[string]struct {
 		divides bool

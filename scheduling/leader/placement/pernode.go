@@ -51,13 +51,23 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 		cut.Nodes = append(cut.Nodes, n.ID)
 	}
 	if working == 0 {
-		return fsm.Cut{}
+		return fsm.Cut{AttemptRef: s.Ref(), Failure: c.whyCommandGivesUp(s)}
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	if rule != nil && !rule.Divides() { // the other nodes do all the work of a range or a list
 		cut.OmitsDrained = c.hasDrainedNode(anyVersion, s.Weight)
 	}
 	return cut
+}
+
+// whyCommandGivesUp returns why an ad hoc command no longer waits for one of its nodes to become available, or "". It would
+// otherwise run when nobody expects it any more. The tasks of jobs keep waiting.
+func (c *Cluster) whyCommandGivesUp(s *model.Shard) string {
+	job, run := c.view.Job(s.JobKey()), c.view.Run(s.RunID)
+	if job == nil || !job.AdHoc || run == nil || c.now < run.CreatedAt.Add(model.AbsentAfter) {
+		return ""
+	}
+	return fmt.Sprintf("no selected node has become available within %s, so the command has not run", model.AbsentAfter)
 }
 
 // hasDrainedNode reports whether a node that meets the rules is out of service and expected to return. A node on standby
