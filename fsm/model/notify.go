@@ -4,6 +4,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/mask"
 )
 
 // Events that a job's notify blocks can report.
@@ -141,12 +143,16 @@ func (s Secret) GoString() string { return s.String() }
 // Reveal returns the secret's value.
 func (s Secret) Reveal() string { return string(s) }
 
-// Redacted returns a copy of the spec without its secrets, for display.
+// Redacted returns a copy of the spec without its secrets and the input of an ad hoc command, for display.
 func (s *JobSpec) Redacted() *JobSpec {
 	out := *s
 	out.Notify = slices.Clone(s.Notify)
 	for i := range out.Notify {
 		out.Notify[i].Secret = Secret(out.Notify[i].Secret.String())
+	}
+	if len(s.Tasks) == 1 && s.Tasks[0].hasInput() {
+		out.Tasks = slices.Clone(s.Tasks)
+		out.Tasks[0].Files = slices.Concat([]File{{Name: InputFile, Content: mask.Marker}}, s.Tasks[0].Files[1:])
 	}
 	return &out
 }

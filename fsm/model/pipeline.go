@@ -109,6 +109,11 @@ type File struct {
 	Content string `codec:"c,omitempty" json:"content"`
 }
 
+// InputFile is the name of the file that holds the standard input of an ad hoc command. Clients never see its content.
+const InputFile = ".rota-standard-input"
+
+func (t Task) hasInput() bool { return len(t.Files) > 0 && t.Files[0].Name == InputFile }
+
 // MaxFiles is the maximum number of files of a job, and of each task. Their size counts toward MaxSpecBytes.
 const MaxFiles = 64
 

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -163,10 +164,18 @@ func TestOneCommandOnManyHosts(t *testing.T) {
 		return append(words("run --node-label role=web "+flags+" --"), command...)
 	}
 	f.rota("", "", onWeb("--dry-run", "false"), 0, "web1", "web3", "3 nodes")
-	f.rota("", "", onWeb("", "echo", "a  b", "${HOME}"), 0, "web1 | a  b ${HOME}\n", "web3 | a  b ${HOME}\n", "Succeeded on 3 of 3 nodes.")
+	f.rota("", "", onWeb("", "echo", "a  b", "${1}"), 0, "web1 | a  b ${1}\n", "web3 | a  b ${1}\n", "Succeeded on 3 of 3 nodes.")
 	f.rota("", "", onWeb("--parallel 1 --max-failures 0", `test "${ROTA_NODE}" != web2`), 1, "Succeeded on 1 of 3 nodes.", "failed (exit code 1): web2", "not started: web3")
 	f.rota("", "", words("run --node web1 --timeout 1s -- sleep 60"), 1, "failed (timed out): web1")
 	f.rota("", "", words("run -- uptime"), 2, "--all-nodes")
+	f.rota("", "", onWeb("", `f() { echo "${1}_backup"; }; f orders`), 0, "web2 | orders_backup\n")
+
+	const input = "\ufeffe\u0301 ${run.id} $${x}\r\n\x00 no line end"
+	sum := fmt.Sprintf("web3 | %x", sha256.Sum256([]byte(input)))
+	f.rota("", input, onWeb("", "sha256sum"), 2, "--stdin", "</dev/null")
+	f.rota("", input, onWeb("--stdin", "sha256sum", "-"), 0, sum)
+	f.rota("", input, onWeb("--stdin", "sha256sum; pwd"), 0, sum, "web1 | /\n")
+	f.rota("", input, onWeb("--stdin", "#!/bin/sh -e\nsha256sum\necho ${PWD}"), 0, sum, "web1 | /\n")
 
 	f.rota("", "", words("node label web3 role=db"), 0)
 	var run api.Run

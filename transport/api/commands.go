@@ -14,6 +14,8 @@ type RunNodes struct {
 	Items []RunNode `json:"items"`
 	// Elsewhere lists the tasks that would run on other nodes, as JOB/TASK, because no selected node can run them.
 	Elsewhere []string `json:"elsewhere,omitempty"`
+	// Warnings describes the probable mistakes of an ad hoc command.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // RunNode is a node that a run would use.
@@ -36,6 +38,9 @@ func (c *Client) JobNodes(ctx context.Context, key model.JobKey, selection *mode
 	return readOne[RunNodes](ctx, c, jobPath(key)+"/nodes", query, Read{})
 }
 
+// MaxCommandInput is the maximum size of the standard input of an ad hoc command, in bytes.
+const MaxCommandInput = 512 << 10
+
 // RunCommand is a request to run one command on many nodes. Exactly one of args and script is required, and exactly one of
 // nodes and all_nodes.
 type RunCommand struct {
@@ -43,6 +48,9 @@ type RunCommand struct {
 	Args []string `json:"args,omitempty"`
 	// Script is a script for the shell driver.
 	Script string `json:"script,omitempty"`
+	// Stdin is the standard input of the command on each node, at most 512 KiB of text. By default the input is empty. It is
+	// stored with the command, but no response contains it.
+	Stdin string `json:"stdin,omitempty"`
 	// Nodes selects the nodes.
 	Nodes *model.NodeSelection `json:"nodes,omitempty"`
 	// AllNodes runs the command on every node that accepts the jobs of the namespace.
@@ -54,7 +62,8 @@ type RunCommand struct {
 	Timeout model.Duration `json:"timeout,omitempty"`
 	// MaxParallel is the number of nodes that run the command at once. By default all do.
 	MaxParallel int `json:"max_parallel,omitempty"`
-	// MaxFailures is the number of nodes that may fail before no further node starts. By default all start.
+	// MaxFailures is the number of nodes that may fail before no further node starts. It requires max_parallel. By
+	// default all start.
 	MaxFailures *int `json:"max_failures,omitempty"`
 }
 

@@ -124,6 +124,8 @@ type Run struct {
 	// Repeated is true in the response to a request that has started nothing, because an earlier request with the same
 	// Idempotency-Key had started this run.
 	Repeated bool `json:"repeated,omitempty"`
+	// Warnings describes the probable mistakes of an ad hoc command, in the response to the request that has started it.
+	Warnings []string `json:"warnings,omitempty"`
 	// Partial is true if tasks or shards are omitted, because the request has selected a part of the run. The parameter
 	// brief alone does not set it.
 	Partial bool `json:"partial,omitempty"`

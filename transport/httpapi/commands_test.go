@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -66,6 +67,71 @@ func TestAnAdHocCommandNeedsTheRightToApplyIt(t *testing.T) {
 	}
 	if jobs := answer[api.JobList](t, w.as("admin", "GET", "/v1/jobs", nil), http.StatusOK); len(jobs.Items) > 0 {
 		t.Errorf("an export or a prune would find %+v", jobs.Items)
+	}
+}
+
+func TestAnAdHocCommandIsCheckedLikeAJob(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	for want, command := range map[string]api.RunCommand{
+		"remove the &":                       {Script: "sleep 9 &"},
+		"started line 1 with &":              {Args: []string{"sh", "-c", "sleep 9 &"}},
+		"set --parallel (max_parallel)":      {Script: "id", MaxFailures: new(0)},
+		"as one argument, which is a script": {Args: []string{"ls", "|", "wc"}},
+		"$HOME is not expanded: give the":    {Args: []string{"ls", "$HOME"}},
+		"is a command line: give the":        {Args: []string{"ls -l", "/"}},
+		"divide its braces":                  {Script: "grep '{{ ds }}' dag.py"},
+	} {
+		command.AllNodes = true
+		for _, path := range []string{"/v1/commands", "/v1/commands/plan"} {
+			rec := w.as("admin", "POST", path, command)
+			wantError(t, rec, http.StatusUnprocessableEntity, api.CodeInvalid, want)
+			if body := rec.Body.String(); strings.Contains(body, "driver") || strings.Contains(body, "literal(") || strings.Contains(body, "params.") {
+				t.Errorf("the advice is for a job file: %s", body)
+			}
+		}
+	}
+	command := api.RunCommand{Args: []string{"sh", "-c", "[[ -e /tmp ]]"}, AllNodes: true}
+	plan := answer[api.RunNodes](t, w.as("admin", "POST", "/v1/commands/plan", command), http.StatusOK)
+	run := answer[api.Run](t, w.as("admin", "POST", "/v1/commands", command), http.StatusCreated)
+	if len(run.Warnings) != 1 || !strings.HasSuffix(run.Warnings[0], "use bash") || !slices.Equal(plan.Warnings, run.Warnings) {
+		t.Errorf("the warnings are %q, and in the plan %q", run.Warnings, plan.Warnings)
+	}
+}
+
+func TestACommandWaitsOnlyBrieflyForALostNode(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	stopAfter := func() model.Duration {
+		run := answer[api.Run](t, w.as("admin", "POST", "/v1/commands", api.RunCommand{Script: "id", Nodes: nodesNamed("n1")}), http.StatusCreated)
+		return w.store.Read().Spec(&run.Run).Tasks[0].StopAfter
+	}
+	if got := stopAfter(); got != model.Duration(40*time.Second) {
+		t.Errorf("stop_after is %s", got)
+	}
+	w.must(model.OpApplyDeclared, &model.ApplyDeclared{Defaults: []model.NamespaceDefaults{{Namespace: "default", Defaults: model.Defaults{StopAfter: model.Day}}}})
+	if got := stopAfter(); got != model.Day {
+		t.Errorf("with a default of the namespace, stop_after is %s", got)
+	}
+}
+
+func TestTheInputOfACommandIsNeverShown(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	command := api.RunCommand{Script: "cat >/etc/key", AllNodes: true, Stdin: strings.Repeat("x", api.MaxCommandInput+1)}
+	wantError(t, w.as("admin", "POST", "/v1/commands", command), http.StatusBadRequest, api.CodeBadRequest, "stdin has more than")
+	command.Stdin = "hunter22"
+	run := answer[api.Run](t, w.as("admin", "POST", "/v1/commands", command), http.StatusCreated)
+	job, ofRun := "/v1/jobs/"+run.Job, "/v1/runs/"+run.ID
+	for _, path := range []string{
+		job, job + "/versions", job + "/source", job + "/diff?from=1&to=1", job + "/definition", ofRun, ofRun + "/tasks/command/values", "/v1/runs", "/v1/audit",
+	} {
+		if rec := w.as("admin", "GET", path, nil); rec.Code != http.StatusOK || strings.Contains(rec.Body.String(), command.Stdin) {
+			t.Errorf("%s: %d %s", path, rec.Code, rec.Body)
+		}
+	}
+	if files := w.store.Read().Spec(&run.Run).Tasks[0].Files; files[0].Content != command.Stdin {
+		t.Errorf("the nodes get %+v", files)
 	}
 }
 

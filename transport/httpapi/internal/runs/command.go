@@ -2,10 +2,10 @@ package runs
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -20,9 +20,13 @@ import (
 // commandTask is the name of the task of an ad hoc command, and begins the name of its job.
 const commandTask = "command"
 
+// commandStopAfter is the default stop_after of a command. With the time for stopping it, a dead node fails within a
+// minute. The default of a job would keep the person who has started the command waiting for up to ten.
+const commandStopAfter = model.Duration(40 * time.Second)
+
 // RunCommand serves POST /v1/commands.
 func (a *API) RunCommand(w http.ResponseWriter, r *http.Request) error {
-	cmd, _, err := a.prepareCommand(r)
+	cmd, plan, err := a.prepareCommand(r)
 	if err != nil {
 		return err
 	}
@@ -31,7 +35,7 @@ func (a *API) RunCommand(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	run, _ := value.(*model.Run)
-	return startedRun{Run: run, index: index}.answer(w, a.Store.Read(), http.StatusCreated)
+	return startedRun{Run: run, index: index, warnings: plan.Warnings}.answer(w, a.Store.Read(), http.StatusCreated)
 }
 
 // PlanCommand serves POST /v1/commands/plan.
@@ -68,9 +72,9 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, e
 	if err := caller.MayRunCommandAs(namespace, spec.Tasks[0].User); err != nil {
 		return nil, nil, err
 	}
-	if errs := spec.Validate(); len(errs) > 0 {
-		errs[0].Path = strings.TrimPrefix(errs[0].Path, fmt.Sprintf("task %q ", commandTask))
-		return nil, nil, fmt.Errorf("%w: %s", model.ErrInvalid, errs[0].Error())
+	warnings, err := checkJobOfCommand(spec)
+	if err != nil {
+		return nil, nil, err
 	}
 	var usable []*model.Node
 	if cmd.Start.Selection, usable, err = placement.Select(v, spec, selection); err != nil {
@@ -84,7 +88,10 @@ func (a *API) prepareCommand(r *http.Request) (*fsm.RunCommand, *api.RunNodes, e
 	if selection != nil { // the job is then harmless to other nodes, however it is started
 		spec.Constraints = selection.Constraints()
 	}
-	cmd.Spec = *spec.ForStorage()
+	if body.Stdin != "" {
+		spec = withInput(spec, body.Stdin)
+	}
+	cmd.Spec, nodes.Warnings = *spec.ForStorage(), warnings
 	return cmd, &nodes, nil
 }
 
@@ -98,6 +105,8 @@ func checkCommand(r *http.Request, body *api.RunCommand) error {
 		return respond.BadRequest("give either nodes or all_nodes")
 	case len(commandLine(body)) > fsm.MaxCommandLine:
 		return respond.BadRequest("the command has more than %d bytes: write a job for it", fsm.MaxCommandLine)
+	case len(body.Stdin) > api.MaxCommandInput:
+		return respond.BadRequest("stdin has more than %d bytes: let the command download the data", api.MaxCommandInput)
 	}
 	return nil
 }
@@ -121,10 +130,39 @@ func jobOfCommand(key model.JobKey, body *api.RunCommand, defaults *model.Namesp
 	}
 	spec := &model.JobSpec{Namespace: key.Namespace, Name: key.Name, Tasks: []model.Task{task}}
 	if defaults != nil {
-		(&model.Defaults{User: defaults.User, Timeout: defaults.Timeout, Env: defaults.Env}).Fill(spec)
+		(&model.Defaults{User: defaults.User, Timeout: defaults.Timeout, Env: defaults.Env, StopAfter: defaults.StopAfter}).Fill(spec)
 	}
+	spec.Tasks[0].StopAfter = cmp.Or(spec.Tasks[0].StopAfter, commandStopAfter)
 	if len(users) > 0 {
 		spec.Tasks[0].User = cmp.Or(spec.Tasks[0].User, users[0])
 	}
 	return spec.WithDefaults()
+}
+
+// withInput returns the job of a command that reads the given text. The text is a file of the task, and the task itself
+// redirects its input to that file. It therefore needs nothing of a node that an ordinary job does not.
+func withInput(job *model.JobSpec, text string) *model.JobSpec {
+	const (
+		scriptFile = "command"
+		files      = `"$ROTA_FILES_DIR"/`
+		redirect   = " <" + files + model.InputFile
+	)
+	spec, task := *job, job.Tasks[0]
+	task.Dir, task.Files = "/", []model.File{{Name: model.InputFile, Content: text}} // files would change the default dir
+	startWithShell := func(line string, words []string) {
+		task.Driver, task.Shell, task.Command = model.DriverExec, "", model.SystemShell
+		task.Args = append([]string{"-c", line, "rota"}, words...)
+	}
+	switch script, interpreter := task.Script(); {
+	case !task.DriverKind().Shell:
+		startWithShell(`exec "$@"`+redirect, append([]string{task.Command}, task.Args...))
+	case task.Shell == model.ShebangShell:
+		script, _ = model.ExpandText(script[strings.Index(script, "#!"):], nil, len(script)) // a command has no references
+		task.Files = append(task.Files, model.File{Name: scriptFile, Content: script})
+		startWithShell(`exec "$@" `+files+scriptFile+redirect, interpreter)
+	default:
+		task.Command = "exec" + redirect + "; " + script // on the same line, so that the numbers of all lines stay
+	}
+	spec.Tasks = []model.Task{task}
+	return &spec
 }

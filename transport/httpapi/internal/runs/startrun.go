@@ -124,12 +124,14 @@ type startedRun struct {
 	index uint64
 	// repeated is true if an earlier request with the same idempotency key has created the run.
 	repeated bool
+	// warnings is set only for an ad hoc command.
+	warnings []string
 }
 
 func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error {
 	row, _ := runOf(v, v, s.Run, false)
 	explainTasks(v, &row)
-	row.Repeated = s.repeated
+	row.Repeated, row.Warnings = s.repeated, s.warnings
 	return respond.JSONAt(w, status, max(s.index, v.Index()), row)
 }
 

@@ -58,7 +58,8 @@ it.
 With a command after --, run that command once on each selected node, without a job. This requires
 the right to apply jobs. A single argument is a script for bash, and several arguments are a program
 with its arguments. The output is printed with the name of its node, unless you pass --wait. The
-exit code is 0 only if the command has succeeded on every selected node that is in service.`
+exit code is 0 only if the command has succeeded on every selected node that is in service. If
+standard input is a pipe or a file, pass it on with --stdin, or add </dev/null.`
 
 func runCommand(a *app.App) *cobra.Command {
 	var o runOptions

@@ -28,10 +28,11 @@ const namedNodes = 20
 type adHocFlags struct {
 	request     api.RunCommand
 	maxFailures int
+	stdin       bool
 }
 
 var (
-	flagsOfCommands = []string{"all-nodes", "user", "timeout", "parallel", "max-failures"}
+	flagsOfCommands = []string{"all-nodes", "user", "timeout", "parallel", "max-failures", "stdin"}
 	flagsOfJobs     = []string{"task", "from-task", "keep", "param", "ask-param", "idempotency-key", "time", "again", "at", "in"}
 )
 
@@ -41,7 +42,8 @@ func (f *adHocFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.request.User, "user", "", "run the command as this `USER` (default: that of the namespace's defaults, of the token, or of the node)")
 	flags.Var((*input.DurationFlag)(&f.request.Timeout), "timeout", "stop the command on a node after this duration, such as 30s")
 	flags.IntVar(&f.request.MaxParallel, "parallel", 0, "run the command on at most `N` nodes at once (default: all)")
-	flags.IntVar(&f.maxFailures, "max-failures", 0, "start the command on no further node after more than `N` have failed (default: no limit)")
+	flags.IntVar(&f.maxFailures, "max-failures", 0, "with --parallel, start the command on no further node after more than `N` have failed (default: no limit)")
+	flags.BoolVar(&f.stdin, "stdin", false, "pass standard input to the command on each node; at most "+input.RoundedSize(api.MaxCommandInput)+" of text")
 }
 
 // isAdHoc reports whether the arguments of rota run are a command instead of a job.
@@ -89,18 +91,23 @@ func (f *adHocFlags) run(a *app.App, cmd *cobra.Command, client *api.Client, wor
 	if cmd.Flags().Changed("max-failures") {
 		request.MaxFailures = &f.maxFailures
 	}
+	if request.Stdin, err = inputOfCommand(cmd, f.stdin); err != nil {
+		return err
+	}
+	notes := cmd.ErrOrStderr()
 	if o.nodes.dryRun {
 		nodes, err := client.PlanCommand(cmd.Context(), a.Namespace, request)
 		if err != nil {
 			return err
 		}
+		app.Warn(notes, nodes.Warnings)
 		return showRunNodes(a, cmd, nodes)
 	}
 	started, err := client.RunCommand(cmd.Context(), a.Namespace, request)
 	if err != nil {
 		return err
 	}
-	notes := cmd.ErrOrStderr()
+	app.Warn(notes, started.Warnings)
 	if !o.quiet {
 		fmt.Fprintf(notes, "Run %s has been started.\n", started.ID)
 	}
@@ -150,6 +157,9 @@ func summarizeCommand(notes io.Writer, run *api.Run, quiet bool) error {
 	for _, result := range results {
 		slices.Sort(nodes[result])
 		fmt.Fprintln(notes, render.Clean(fmt.Sprintf("  %s: %s", result, model.Few(nodes[result], namedNodes))))
+	}
+	if len(results) == 0 && run.State == model.RunFailed && task.Reason != "" {
+		fmt.Fprintln(notes, "  "+render.Clean(task.Reason))
 	}
 	for _, group := range task.Omitted {
 		fmt.Fprintln(notes, render.Clean(fmt.Sprintf("Not included (%s): %s", group.Reason, model.Few(group.Names, namedNodes))))

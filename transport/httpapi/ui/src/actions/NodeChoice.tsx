@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import { ApiError } from "../api/client";
 import { useQuery } from "../api/query";
 import type { NodeSelection, RunNodes } from "../api/schema";
-import { Failure } from "../components/Page";
+import { Failure, Notice } from "../components/Page";
 import { hasWords, wordsOf } from "../graph/words";
 import { t, word } from "../i18n/i18n";
 import { field } from "./ActionDialog";
@@ -107,7 +107,7 @@ export function chosenNodes(form: FormData): NodeSelection | undefined {
 }
 
 /** The nodes that a run would use. */
-export function PlannedNodes({ plan: { items, elsewhere } }: { plan: RunNodes }) {
+export function PlannedNodes({ plan: { items, elsewhere, warnings } }: { plan: RunNodes }) {
   return (
     <>
       <strong>{t("{n} node|{n} nodes", { n: items.length })}</strong>
@@ -124,6 +124,11 @@ export function PlannedNodes({ plan: { items, elsewhere } }: { plan: RunNodes })
           {t("Tasks on other nodes")}: {elsewhere.join(", ")}
         </span>
       )}
+      {warnings?.map((warning) => (
+        <Notice key={warning} tone="warn">
+          {warning}
+        </Notice>
+      ))}
     </>
   );
 }
