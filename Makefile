@@ -14,7 +14,8 @@ NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.1
 ACTIONLINT  := github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 # Programs for the system tests that Debian lacks or has in too old a version, as PACKAGE:PROGRAM of conda-forge.
-CONDA_TOOLS := seaweedfs:weed docker-compose:docker-compose
+# PROGRAM may end with a version, so that it does not replace the system's own.
+CONDA_TOOLS := seaweedfs:weed docker-compose:docker-compose bash=4.4.18:bash-4.4
 # A copy of the database may be a folder: file:///srv/vulndb.
 VULNDB      ?= https://vuln.go.dev
 
@@ -298,8 +299,8 @@ deps: ## download Go modules and npm packages; as root, also install the program
 	for tool in $(CONDA_TOOLS); do
 	  package=$${tool%:*} program=$${tool#*:}
 	  if [ "$$(id -u)" = 0 ] && ! type $$program >/dev/null 2>&1 && command -v micromamba >/dev/null; then
-	    micromamba create -q -y -p /usr/local/lib/rota-$$package -c conda-forge --override-channels $$package &&
-	      ln -sf /usr/local/lib/rota-$$package/bin/$$program /usr/local/bin/$$program || true
+	    micromamba create -q -y -p /usr/local/lib/rota-$${package%=*} -c conda-forge --override-channels $$package &&
+	      ln -sf /usr/local/lib/rota-$${package%=*}/bin/$${program%-[0-9]*} /usr/local/bin/$$program || true
 	  fi
 	  type $$program >/dev/null 2>&1 || echo "$$program is not installed: the tests that need it are skipped; install $$package, or install micromamba and run make deps as root"
 	done

@@ -133,6 +133,7 @@ func TestScripts(t *testing.T) {
 		{inner + outer + "cleaning up\n", "", unexplained},
 		{"+ make\nwarning: old\n" + inner, "", unexplained},
 		{"cp: no file\n" + inner + outer + "rm: cannot remove x\n", "removed\n", "line 7: cp: no file"},
+		{inner + "/usr/bin/bash: line 9: _" + outer, "", unexplained},
 		{"no newline" + inner, "", "line 7: no newline"},
 		{stopAt("2", "1", "false") + "磁盘已满\n" + outer, "", "line 9: 磁盘已满"},
 		{stopAt("2", "5", "false") + "the upload has failed\n", "", "the upload has failed"},

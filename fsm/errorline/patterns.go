@@ -30,8 +30,9 @@ var errorWords = []string{
 
 // Other lines.
 var (
-	// scriptStop matches the message that the default shell prints when a script fails. Package script defines it.
-	scriptStop = lazyregexp.New(`rota: ((line \d+) of the script failed with status (\d+): (.*))`)
+	// scriptStop matches the message that the default shell prints when a script fails. Package script defines it. After a
+	// failed substitution, bash prints it as its own error.
+	scriptStop = lazyregexp.New(`(?:\S+: (?:line \d+: )?_)?rota: ((line \d+) of the script failed with status (\d+): (.*))`)
 	// generic matches progress reports, and what common runtimes and tools print after any failure.
 	generic = lazyregexp.New(`^(::progress \d.*|Node\.js v\d.*|exit status \d+|g?make(\[\d+\])?: \*\*\* \[.*|npm (ERR!|error) .*complete log.*|Execution halted)$`)
 	// secondary matches the commands that set -x prints, and the lines that tools add to an error message.

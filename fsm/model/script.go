@@ -10,11 +10,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// Values of [Task.Shell]. An applied job that omits it gets ShebangShell if the script has a #! line, and otherwise
-// DefaultShell.
+// Values of [Task.Shell]. An applied job that omits it gets the one that [Task.DerivedShell] returns.
 const (
 	// DefaultShell stops a script at a failed command, a failed pipe or an unset variable.
 	DefaultShell = "bash -euo pipefail"
+	// BackgroundShell is DefaultShell, but also fails a script that ends before the commands that it has started with &.
+	// bash itself ignores the option in a script.
+	BackgroundShell = DefaultShell + " -O checkjobs"
 	// ShebangShell stands for the interpreter and the options that the script's #! line names.
 	ShebangShell = "#! line"
 	// SystemShell runs the script of a stored task that names no shell.
@@ -116,19 +118,32 @@ func (t *Task) evaluatesVariables() bool {
 	return text != "" && IsShell(interpreter[0]) && !MayBeDash(interpreter[0]) && arithmeticSyntax().MatchString(text)
 }
 
-// HasDefaultShell reports whether Shell is empty, or has a value that applying the job derives from the script.
-func (t *Task) HasDefaultShell() bool {
-	return t.Shell == "" || t.Shell == DefaultShell || t.Shell == ShebangShell
+// RunsDefaultShell reports whether the rules of the default shell apply to the script of a stored task.
+func (t *Task) RunsDefaultShell() bool { return t.Shell == DefaultShell || t.Shell == BackgroundShell }
+
+// backgroundOperator matches an ampersand that may start a command in the background.
+var backgroundOperator = lazyregexp.New(`(?:^|[^&<>|])&(?:[^&>]|$)`)
+
+// DerivedShell returns the shell of a script whose task names none.
+func (t *Task) DerivedShell() string {
+	switch {
+	case input.Shebang(t.Command) != nil:
+		return ShebangShell
+	case strings.Contains(t.Command, "&") && backgroundOperator().MatchString(t.Command):
+		return BackgroundShell
+	}
+	return DefaultShell
 }
 
 // AppliedShell returns the value of Shell after the job has been applied. A default is derived anew, because a client may
-// have edited the script and sent the earlier value back.
+// have edited the script and sent the earlier value back. DefaultShell does not become BackgroundShell, because writing
+// a stored job back must not change it.
 func (t *Task) AppliedShell() string {
-	switch {
-	case !t.DriverKind().Shell || !t.HasDefaultShell():
+	if !t.DriverKind().Shell || t.Shell != "" && t.Shell != ShebangShell && !t.RunsDefaultShell() {
 		return t.Shell
-	case input.Shebang(t.Command) != nil:
-		return ShebangShell
+	}
+	if derived := t.DerivedShell(); t.Shell != DefaultShell || derived != BackgroundShell {
+		return derived
 	}
 	return DefaultShell
 }

@@ -130,8 +130,23 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	})
 	task, err := sc.evaluator.Expand()
 	sc.use(sc.evaluator.DerivedSecrets(sc.secrets)...)
-	if err != nil || !sc.needsCheck(d.Task) {
-		return task, err
+	if err != nil {
+		return nil, err
+	}
+	if err := sc.checkComputed(d, task); err != nil {
+		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
+	}
+	task, err = script.WithValues(d.Task, task, d.Params, sc.run.Value)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
+	}
+	return task, nil
+}
+
+// checkComputed applies the limits on less trusted values to an expanded task.
+func (sc *scope) checkComputed(d *nodestate.Definition, task *model.Task) error {
+	if !sc.needsCheck(d.Task) {
+		return nil
 	}
 	secrets := mask.New(slices.Clone(sc.secrets))
 	inputs := &model.Inputs{
@@ -143,10 +158,7 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 		},
 		LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted },
 	}
-	if err := d.Task.CheckComputed(task, inputs, sc.pieces); err != nil {
-		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
-	}
-	return task, nil
+	return d.Task.CheckComputed(task, inputs, sc.pieces)
 }
 
 // needsCheck reports whether a task has received values that could not be checked when its run was requested.

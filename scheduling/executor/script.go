@@ -13,9 +13,12 @@ var errNoBash = errors.New(`this node has no bash, which runs scripts by default
 
 // giveScript sets the command line of a shell task, and writes its script to a file if it runs from one.
 func (e *Engine) giveScript(req *proc.StartRequest, job string, task *model.Task) error {
-	launch := script.LaunchOf(job, task)
+	launch, err := script.LaunchOf(job, task)
+	if err != nil {
+		return err
+	}
 	req.Argv, req.Env = launch.Argv, append(req.Env, launch.Env...)
-	if task.Shell == model.DefaultShell {
+	if task.RunsDefaultShell() {
 		bash, err := proc.LookOwnPath(req.Argv[0]) // the task's own PATH need not have it
 		if err != nil {
 			return errNoBash

@@ -26,7 +26,7 @@ func (p *printer) task(t *model.Task) {
 // whether it has done so.
 func (p *printer) specialAttribute(name string, t *model.Task) bool {
 	switch {
-	case name == "driver" && t.Driver == model.DefaultDriver, name == "shell" && t.HasDefaultShell(),
+	case name == "driver" && t.Driver == model.DefaultDriver, name == "shell" && (t.Shell == "" || t.AppliedShell() == t.DerivedShell()),
 		name == "script_references" && t.ScriptReferences == model.ReferencesQuoted: // defaults are omitted
 	case name == "run_if_stopped" && !t.RunIfStopped:
 		p.off(name, t.NoRunIfStopped)

@@ -69,7 +69,7 @@ func TestReferenceExamples(t *testing.T) {
 			var example string
 			example, rest, _ = strings.Cut(rest, "```\n")
 			src := Source{Name: filepath.Base(page), Bytes: []byte(example)}
-			content, diags := Decode([]Source{src}, Options{})
+			content, diags := Decode([]Source{src}, Options{Include: func(_, _ string) ([]byte, error) { return []byte("load\n"), nil }})
 			if len(diags) > 0 {
 				t.Errorf("an example does not decode:\n%s", printed(t, diags, src))
 			}

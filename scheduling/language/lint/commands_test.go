@@ -146,7 +146,7 @@ func TestScripts(t *testing.T) {
 
 		{bash, "#!/usr/bin/env bash\nload", ""},
 		{sh, "load $day", "$day is not set"},
-		{"", "#!/bin/sh\nset -e\nflock -n $0 load", `set overlap = "forbid"`},
+		{"", "#!/bin/sh\nset -e\ncd $(dirname $0)", "set dir"},
 		{"", "#!/bin/bash\ncd /srv\nload", "after line 2"},
 		{"", "source a\ndump $TARGET | gzip\nload", ""},
 	} {

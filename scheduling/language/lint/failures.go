@@ -13,6 +13,15 @@ import (
 // sinks store or send their input, and succeed even if it is empty or incomplete.
 const sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
 
+// reliable commands practically never fail, or their failure has no consequence.
+const reliable = "true : yes date sleep pwd hostname whoami id env uname nproc logger umask ulimit set unset shift trap shopt wait " +
+	"exit return jobs exec break continue read . source basename dirname seq expr mktemp"
+
+// mayFail reports whether a statement does work that can fail.
+func mayFail(stmt *syntax.Stmt) bool {
+	return !script.IsText(stmt) && !oneOf(commandOf(stmt.Cmd), reliable)
+}
+
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.
 func (c *taskCheck) checkPipes(s *shellScript) {
 	if s.mentions(0, "pipefail") || strings.Contains(s.code, "PIPESTATUS") {
@@ -37,7 +46,7 @@ func (c *taskCheck) checkPipes(s *shellScript) {
 
 func hidesFailure(pipe *syntax.BinaryCmd) bool {
 	isPipe := pipe.Op == syntax.Pipe || pipe.Op == syntax.PipeAll
-	return isPipe && oneOf(commandOf(pipe.Y.Cmd), sinks) && script.MayFail(pipe.X)
+	return isPipe && oneOf(commandOf(pipe.Y.Cmd), sinks) && mayFail(pipe.X)
 }
 
 // checkIgnoredFailures reports a script that continues after a command has failed. It does not report a script that
@@ -118,7 +127,7 @@ func isUnchecked(stmt *syntax.Stmt) bool {
 		if len(cmd.Args) == 0 {
 			return slices.ContainsFunc(cmd.Assigns, assignsOutput)
 		}
-		return script.MayFail(stmt)
+		return mayFail(stmt)
 	case *syntax.BinaryCmd:
 		return cmd.Op == syntax.Pipe
 	}
@@ -131,5 +140,5 @@ func assignsOutput(assignment *syntax.Assign) bool {
 		return false
 	}
 	substitution, ok := assignment.Value.Parts[0].(*syntax.CmdSubst)
-	return ok && len(substitution.Stmts) == 1 && commandOf(substitution.Stmts[0].Cmd) != "" && script.MayFail(substitution.Stmts[0])
+	return ok && len(substitution.Stmts) == 1 && commandOf(substitution.Stmts[0].Cmd) != "" && mayFail(substitution.Stmts[0])
 }

@@ -27,7 +27,7 @@ type shellScript struct {
 func (c *taskCheck) checkOwnScript() {
 	task := *c.task
 	task.Shell = task.AppliedShell()
-	if text, interpreter := task.Script(); text != "" && task.Shell != model.DefaultShell {
+	if text, interpreter := task.Script(); text != "" && !task.RunsDefaultShell() {
 		s := &shellScript{shell: interpreter[0], attribute: "args", code: withoutReferences(text), options: interpreter[1:]}
 		if c.task.DriverKind().Shell {
 			s.attribute = "command"
@@ -39,16 +39,13 @@ func (c *taskCheck) checkOwnScript() {
 			c.checkScript(&shellScript{shell: words[0], attribute: "command", code: file.Content, options: words[1:]})
 		}
 	}
-	if c.task.DriverKind().Shell && strings.Contains(c.task.Command, "$") {
-		if found := ownPath().FindStringSubmatch(c.task.Command); found != nil {
-			c.reportf("command", "each attempt has its own copy of the script, so %s on its path does not reach other attempts or files: "+
-				`set overlap = "forbid" instead of a lock, and dir instead of the script's directory`, found[1])
-		}
+	if c.task.DriverKind().Shell && !task.RunsDefaultShell() && ownDirectory().MatchString(c.task.Command) {
+		c.reportf("command", "each attempt has its own copy of the script, so no other files are beside it: set dir instead of using the script's directory")
 	}
 }
 
-// ownPath matches a lock on the script itself, or a search for files beside it.
-var ownPath = lazyregexp.New(`(flock|dirname)\b[^\n|]*\$\$?\{?(?:0|BASH_SOURCE)`)
+// ownDirectory matches a search for files beside the script.
+var ownDirectory = lazyregexp.New(`dirname\b[^\n|]*\$\$?\{?(?:0|BASH_SOURCE)`)
 
 // checkScript checks a script whose author has chosen its shell and its options.
 func (c *taskCheck) checkScript(s *shellScript) {

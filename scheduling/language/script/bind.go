@@ -25,10 +25,15 @@ func Bind(task *model.Task) (*model.Task, error) {
 		return nil, err
 	}
 	bound := task.WithScript(model.EscapeText(t.code))
-	bound.ScriptReferences, bound.Env = "", map[string]string{}
-	maps.Copy(bound.Env, task.Env)
-	maps.Copy(bound.Env, t.env)
+	bound.ScriptReferences, bound.Env = "", t.environment()
 	return bound, nil
+}
+
+// environment returns the variables of the task and those of its references.
+func (t *template) environment() map[string]string {
+	env := maps.Clone(t.env)
+	maps.Copy(env, t.task.Env)
+	return env
 }
 
 // An edit replaces some bytes of the code.

@@ -2,7 +2,7 @@
 //
 // A reference in a shell script never becomes a part of the script's text. [Bind] replaces it with a quoted variable,
 // and [Refusals] rejects the places in which a variable would not be exactly one value. [LaunchOf] returns the command
-// line of a script.
+// line of a script. For the default shell, it rewrites the script so that no failure is hidden or invented.
 //
 // The package keeps no state, and is safe for concurrent use.
 package script

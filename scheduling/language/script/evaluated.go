@@ -21,7 +21,7 @@ func (u *use) evaluator() string {
 	if len(nodes) < 2 {
 		return ""
 	}
-	if pipe, ok := u.ancestor(len(nodes)).(*syntax.BinaryCmd); ok && pipe.Op == syntax.Pipe && u.isIn(pipe.X) && isText(pipe.X) {
+	if pipe, ok := u.ancestor(len(nodes)).(*syntax.BinaryCmd); ok && pipe.Op == syntax.Pipe && u.isIn(pipe.X) && IsText(pipe.X) {
 		if shell := shellThatReads(pipe.Y); shell != "" {
 			return "the input of " + shell
 		}

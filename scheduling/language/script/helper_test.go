@@ -30,6 +30,12 @@ type outcome struct {
 // run starts the task of a job in the way that a node does. values maps references to their values.
 func run(t *testing.T, spec *model.JobSpec, values map[string]string) outcome {
 	t.Helper()
+	return runWith(t, "bash", spec, values)
+}
+
+// runWith is run with another program in place of bash.
+func runWith(t *testing.T, bash string, spec *model.JobSpec, values map[string]string) outcome {
+	t.Helper()
 	bound, err := Bind(&spec.Tasks[0])
 	if err != nil {
 		t.Fatal(err)
@@ -40,9 +46,15 @@ func run(t *testing.T, spec *model.JobSpec, values map[string]string) outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
+	task, err = WithValues(&spec.Tasks[0], task, spec.Params, func(name string) (string, bool) { return values[name], true })
+	if err != nil {
+		return outcome{stderr: err.Error(), status: -1}
+	}
 	launch, dir := Launch{Argv: task.Argv()}, t.TempDir()
 	if task.DriverKind().Shell {
-		launch = LaunchOf(spec.Name, task)
+		if launch, err = LaunchOf(spec.Name, task); err != nil {
+			return outcome{stderr: err.Error(), status: -1}
+		}
 	}
 	files := task.Files
 	if launch.File.Name != "" {
@@ -53,10 +65,16 @@ func run(t *testing.T, spec *model.JobSpec, values map[string]string) outcome {
 			t.Fatal(err)
 		}
 	}
+	if launch.Argv[0] == "bash" {
+		launch.Argv[0] = bash
+	}
 	var stdout, stderr bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), launch.Argv[0], launch.Argv[1:]...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &stdout, &stderr
 	cmd.Env = append(launch.Env, "PATH="+os.Getenv("PATH"), "ROTA_FILES_DIR="+dir)
+	for _, p := range spec.Params {
+		cmd.Env = append(cmd.Env, model.ParamVariable(p.Name)+"="+values["params."+p.Name])
+	}
 	for name, value := range task.Env {
 		cmd.Env = append(cmd.Env, name+"="+value)
 	}

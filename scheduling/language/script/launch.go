@@ -1,9 +1,15 @@
 package script
 
 import (
+	_ "embed"
+	"errors"
+	"fmt"
 	"strings"
 
+	"mvdan.cc/sh/v3/syntax"
+
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -16,26 +22,27 @@ type Launch struct {
 	Env []string
 }
 
-// reportFailure is the trap that names the command at which a script stops. It is one line, because LINENO would count
-// further ones, and it hides itself from set -x. proc.Result.ErrorLine recognizes its message.
-const reportFailure = `{ _rota_status=$? _rota_pipe=${PIPESTATUS[*]}; if [[ $- == *e* && $BASH_SUBSHELL == 0 ]]; then ` +
-	`_rota_detail=${BASH_COMMAND%%$'\n'*}; ` +
-	`if [[ $_rota_pipe == *' '* ]]; then _rota_detail="the commands of the pipe ended with $_rota_pipe"; fi; ` +
-	`if [[ $_rota_status == 141 ]]; then _rota_detail='a command was stopped because the next one in its pipe, such as head or grep -q, had stopped reading; ` +
-	`if that is intended, write set +o pipefail before that line'; fi; ` +
-	`echo "rota: line $LINENO of the script failed with status $_rota_status: $_rota_detail" >&3; fi; } 3>&2 2>/dev/null`
+var (
+	//go:embed runtime.bash
+	baseRuntime string
+	//go:embed background.bash
+	backgroundRuntime string
+)
 
-// stopInSubstitutions makes -e apply inside $(…), as it does in other shells. Versions of bash before 4.4 lack the option.
-const stopInSubstitutions = "shopt -s inherit_errexit 2>/dev/null || :; "
+// prelude begins the first line of a rewritten script. Before version 5.1, bash counts the lines of -c from 0, and so starts
+// again with an empty line in front.
+const prelude = `((LINENO)) || exec "$BASH" %s -c $'\n'"$BASH_EXECUTION_STRING" "$0"; eval "$ROTA_RUNTIME"; `
 
 // LaunchOf returns how to start a task of the shell driver whose references have been expanded.
-func LaunchOf(job string, task *model.Task) Launch {
+func LaunchOf(job string, task *model.Task) (Launch, error) {
 	code, interpreter := task.Script()
 	launch := Launch{Argv: interpreter}
-	// A single command needs no trap. Without one, bash replaces itself with the command, whose signals rota then sees.
-	if task.Shell == model.DefaultShell && strings.ContainsAny(strings.TrimSpace(code), "\n;|&") {
-		// The trap is on the script's first line, so that the numbers of all lines stay.
-		code, launch.Env = stopInSubstitutions+`set -E; trap "$ROTA_ON_ERROR" ERR; `+code, []string{"ROTA_ON_ERROR=" + reportFailure}
+	if task.RunsDefaultShell() && isCompound(code) {
+		rewritten, runtime, err := rewrite(code)
+		if err != nil {
+			return Launch{}, err
+		}
+		code, launch.Env = fmt.Sprintf(prelude, strings.Join(interpreter[1:], " "))+rewritten, []string{"ROTA_RUNTIME=" + runtime}
 	}
 	switch {
 	case input.Shebang(code) != nil:
@@ -45,7 +52,42 @@ func LaunchOf(job string, task *model.Task) Launch {
 	default:
 		launch.Argv = append(launch.Argv, "-c", code)
 	}
-	return launch
+	return launch, nil
+}
+
+// isCompound reports whether a script may have more than one command. bash replaces itself with a single command, whose
+// status and signals rota then sees directly.
+func isCompound(code string) bool { return strings.ContainsAny(strings.TrimSpace(code), "\n;|&(`") }
+
+// rewrite returns a script for the default shell with its insertions, and the functions that these call.
+func rewrite(code string) (rewritten, runtime string, err error) {
+	if (len(code)-len(strings.TrimRight(code, `\`)))%2 == 1 {
+		code += `\` // the last backslash is a literal one, and must not escape an insertion
+	}
+	file, err := Parse(code, syntax.LangBash)
+	if errors.Is(err, errUnclosed) {
+		return "", "", err
+	}
+	if err != nil || len(file.Stmts) == 0 { // only a job that was stored before 0.7.0 can have a script that does not parse
+		return code, baseRuntime, nil
+	}
+	r := newRewriter(code, file)
+	r.script(file.Stmts)
+	return insertAll(code, r.edits), r.runtime(), nil
+}
+
+func (r *rewriter) runtime() string {
+	if r.hasBackground {
+		return baseRuntime + backgroundRuntime
+	}
+	return baseRuntime
+}
+
+var runtimeFunction = lazyregexp.New(`(?m)^_rota_\w+\(\)`)
+
+// functionsOf returns the names of rota's functions in a runtime, separated by spaces.
+func functionsOf(runtime string) string {
+	return strings.ReplaceAll(strings.Join(runtimeFunction().FindAllString(runtime, -1), " "), "()", "")
 }
 
 // fileName returns the name that a script sees in $0. Scripts derive the names of their locks and logs from it.

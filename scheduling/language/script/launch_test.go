@@ -10,22 +10,29 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var launches = []struct {
+// A launch is a script and its expected outcome. Status 1 stands for any failure, and stderr for a part of that output.
+type launch struct {
 	code, stdout string
 	status       int
 	stderr       string
-}{
+}
+
+func (c launch) matches(got outcome) bool {
+	return strings.TrimSpace(got.stdout) == c.stdout && (got.status == 0) == (c.status == 0) && (c.status <= 1 || got.status == c.status) &&
+		strings.Contains(got.stderr, c.stderr) && (c.stderr != "" || got.stderr == "")
+}
+
+var launches = []launch{
 	{code: "echo a\ncp /no/file /no/copy\necho removed", stdout: "a", status: 1, stderr: "rota: line 2 of the script failed with status 1: cp /no/file /no/copy"},
 	{code: "false | cat\necho stored", status: 1, stderr: "line 1 of the script failed with status 1: the commands of the pipe ended with 1 0"},
 	{code: "true\necho \"removed /$UNSET\"", status: 1, stderr: "line 2: UNSET: unbound variable"},
-	{code: "yes | head -1", stdout: "y", status: 141, stderr: "set +o pipefail"},
 	{code: "f() {\n  false\n}\nf\necho reached", status: 1, stderr: "line 2 of the script"},
 	{code: "# comment\nx=$(false)\necho reached", status: 1, stderr: "line 2 of the script"},
 	{code: "x=$(false; echo made)\necho reached", status: 1, stderr: "line 1 of the script"},
 	{code: "true\nfalse " + strings.Repeat("x", 200) + "end", status: 1, stderr: "xend"}, // a secret that is cut would not be masked
 	{code: "set +e\nfalse\necho reached", stdout: "reached"},
 	{code: "set +o pipefail +u\nyes | head -1\necho $UNSET", stdout: "y"},
-	{code: "false || true\nif false; then :; fi\necho $(false) reached", stdout: "reached"},
+	{code: "false || true\nif false; then :; fi\necho $(false || true) reached", stdout: "reached"},
 	{code: "echo a\nexit 3", stdout: "a", status: 3},
 	{code: "trap 'echo cleaned' EXIT\nfalse", stdout: "cleaned", status: 1, stderr: "line 2"},
 	{code: "#!/bin/sh\nfalse\necho reached", stdout: "reached"},
@@ -40,8 +47,7 @@ var launches = []struct {
 func TestLaunch(t *testing.T) {
 	for _, c := range launches {
 		got := run(t, jobOf(shellTask("", c.code)), map[string]string{"run.id": "7"})
-		if strings.TrimSpace(got.stdout) != c.stdout || (got.status == 0) != (c.status == 0) || c.status > 1 && got.status != c.status ||
-			!strings.Contains(got.stderr, c.stderr) || c.stderr == "" && got.stderr != "" {
+		if !c.matches(got) {
 			t.Errorf("%q: %+v", c.code, got)
 		}
 	}

@@ -2,12 +2,11 @@ package script
 
 import (
 	"errors"
+	"fmt"
 	"runtime"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
-
-	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -20,8 +19,9 @@ const (
 )
 
 var (
-	errTooDeep = errors.New("it is nested too deeply")
-	errTooLong = errors.New("it is longer than 128 KiB")
+	errTooDeep  = errors.New("it is nested too deeply")
+	errTooLong  = errors.New("it is longer than 128 KiB")
+	errUnclosed = errors.New("never ends: write its closing word on a line of its own, indented no further than the other lines of the script")
 )
 
 // Parse parses a shell script, including its comments. An error does not mean that a shell would reject the script.
@@ -29,17 +29,16 @@ func Parse(code string, language syntax.LangVariant) (*syntax.File, error) {
 	if len(code) > MaxArgument {
 		return nil, errTooLong
 	}
-	return syntax.NewParser(syntax.Variant(language), syntax.KeepComments(true)).Parse(shallowReader{strings.NewReader(code)}, "")
-}
-
-// statementsOf returns the statements of a task's script, with a plain word for each reference. It returns nil if the script
-// cannot be parsed.
-func statementsOf(text string) []*syntax.Stmt {
-	code, _ := model.ExpandText(text, func(string) (string, error) { return "x", nil }, len(text)) // Validate reports an error
-	if file, err := Parse(code, syntax.LangBash); err == nil {
-		return file.Stmts
+	file, err := syntax.NewParser(syntax.Variant(language), syntax.KeepComments(true)).Parse(shallowReader{strings.NewReader(code)}, "")
+	if err != nil || !strings.Contains(code, "<<") {
+		return file, err
 	}
-	return nil
+	for node := range syntax.Preorder(file) { // like bash, the parser would take the rest of the script for text
+		if r, ok := node.(*syntax.Redirect); ok && (r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc) && !r.ClosePos.IsValid() {
+			return nil, fmt.Errorf("the here-document on line %d %w", r.Pos().Line(), errUnclosed)
+		}
+	}
+	return file, nil
 }
 
 // A shallowReader fails once the shell parser has recursed too deeply. The parser has no such limit, and servers parse the

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -74,6 +75,9 @@ func (t *template) locate() error {
 		language = syntax.LangZsh
 	}
 	file, err := Parse(t.code, language)
+	if errors.Is(err, errUnclosed) {
+		return err
+	}
 	if err != nil {
 		return fmt.Errorf("rota cannot parse the script (%w), and so cannot quote %s in it: if the script is right, %s", err, t.shown(&t.uses[0]), t.useEnv(&t.uses[0]))
 	}

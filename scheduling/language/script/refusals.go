@@ -29,9 +29,9 @@ func Refusals(spec *model.JobSpec) (errs []*model.FieldError) {
 		for _, name := range slices.Sorted(maps.Keys(task.Env)) {
 			refuse("env", checkLength("the variable "+name, name+"="+task.Env[name]))
 		}
-		attribute, checks := "args", []error{checkReferences(spec, task), checkBackground(task), checkSubstitutions(task)}
+		attribute, checks := "args", []error{checkReferences(spec, task), checkStatements(task), checkSubstitutions(task)}
 		if task.DriverKind().Shell {
-			attribute, checks = "command", append(checks, checkShebang(task), checkHiddenFailures(task))
+			attribute, checks = "command", append(checks, checkShebang(task))
 		} else {
 			checks = append(checks, checkArguments(spec, task))
 		}
@@ -54,25 +54,6 @@ func checkShebang(task *model.Task) error {
 		return nil
 	}
 	return fmt.Errorf("the #! line names %.64q, but shell = %q would run the script: remove one of them", strings.Join(words, " "), task.Shell)
-}
-
-// checkBackground refuses a script that ends without waiting for its last work. rota would kill that work, and report a
-// success.
-func checkBackground(task *model.Task) error {
-	text, interpreter := task.Script()
-	if !strings.Contains(strings.ReplaceAll(strings.ReplaceAll(text, "&&", ""), ">&", ""), "&") || strings.Contains(text, "wait") || !model.IsShell(interpreter[0]) {
-		return nil
-	}
-	for _, stmt := range slices.Backward(statementsOf(text)) {
-		if stmt.Background {
-			return fmt.Errorf("the script ends as soon as it has started line %d with &, and rota then kills that command: "+
-				"remove the &, or start a service with your init system", stmt.Pos().Line())
-		}
-		if words := Words(stmt.Cmd); len(words) == 0 || !slices.Contains([]string{"echo", "disown", "exit"}, words[0]) {
-			break
-		}
-	}
-	return nil
 }
 
 // substitutedName matches a variable in the syntax of Kubernetes and make.

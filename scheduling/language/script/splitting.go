@@ -29,6 +29,9 @@ func (t *template) expectsSplitting(spec *model.JobSpec, u *use) string {
 	if _, isExpansion := u.ancestor(0).(*syntax.ParamExp); !isExpansion || word == nil || u.needsNoQuotes() {
 		return ""
 	}
+	if u.patternCharacters() != "" {
+		return isNoPattern
+	}
 	if openRange().MatchString(t.code[start(word):u.start]) || closingRange().MatchString(t.code[u.end:end(word)]) {
 		return "is a variable to the shell, which does not expand braces around it: use seq"
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -346,8 +347,8 @@ func endSentence(run *model.Run) string {
 	if run.StartedAt != 0 && run.EndedAt != 0 && run.Retries == 0 {
 		text += " in " + render.Took(run.ActiveFrom(), run.EndedAt, time.Time{})
 	}
-	if run.Reason != "" {
-		text += ": " + render.Clean(run.Reason)
+	if why := describe.Failure(run); why != "" {
+		text += ": " + render.Clean(why)
 	}
 	return text + "."
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -176,5 +177,5 @@ func resultOnNode(s *api.Shard) string {
 	if s.State == model.ShardCancelled && !s.Known && !s.Maybe {
 		return notStarted
 	}
-	return strings.TrimSuffix(fmt.Sprintf("%s (%s)", s.State, s.Reason), " ()")
+	return strings.TrimSuffix(fmt.Sprintf("%s (%s)", s.State, describe.WithErrorLine(s.Reason, s.LastAttempt())), " ()")
 }

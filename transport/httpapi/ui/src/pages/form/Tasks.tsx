@@ -68,8 +68,8 @@ function HandlerFields({ task, change }: TaskProps) {
   );
 }
 
-/** The values of shell that the server derives from the script, as in model.Task.HasDefaultShell. */
-const defaultShells = ["bash -euo pipefail", "#! line"];
+/** The values of shell that the server derives from the script, as in model.Task.DerivedShell. */
+const defaultShells = ["bash -euo pipefail", "bash -euo pipefail -O checkjobs", "#! line"];
 
 const shownShell = (shell = "") => (defaultShells.includes(shell) ? "" : shell);
 
@@ -80,6 +80,11 @@ function ScriptFields({ task, change }: TaskProps) {
     setShell(typed);
     change({ shell: restored(typed || undefined) });
   };
+  // The server keeps the first default even for a script with &, so a script that gets an ampersand asks for the second.
+  const typeScript = (command = "") => {
+    const getsAmpersand = command.split("&").length > (task.command ?? "").split("&").length;
+    change(getsAmpersand && task.shell === defaultShells[0] ? { command, shell: defaultShells[1] } : { command });
+  };
   return (
     <>
       <Input label={t("Shell")} name="shell" placeholder={defaultShells[0]} value={shell} onChange={typeShell} />
@@ -89,7 +94,7 @@ function ScriptFields({ task, change }: TaskProps) {
         name="command"
         rows={3}
         value={task.command}
-        onChange={(command) => change({ command })}
+        onChange={typeScript}
       />
     </>
   );

@@ -1,0 +1,240 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+)
+
+// A rewriter inserts calls of the functions of runtime.bash into a script for the default shell. It never removes text
+// or adds a line, so bash reports the author's line numbers. docs/design/scripts.md describes each insertion.
+type rewriter struct {
+	code  string
+	edits []edit
+	// functions holds the bodies of the script's functions.
+	functions map[string]*syntax.Stmt
+	// ownPipefail is the offset at which the script first turns on pipefail itself, or the length of the script.
+	ownPipefail int
+	// hasBackground is true if the script uses &, and kills if it may signal a process.
+	hasBackground, kills bool
+}
+
+// maxGroup bounds the statements of a group, because bash recurses for each of them.
+const maxGroup = 500
+
+// changesSyntax matches a statement that must run before bash parses the following ones.
+var changesSyntax = lazyregexp.New(`\b(?:shopt|alias|source|eval)\b|(?:^|\s)\.\s`)
+
+func newRewriter(code string, file *syntax.File) *rewriter {
+	r := &rewriter{code: code, functions: map[string]*syntax.Stmt{}, ownPipefail: len(code), kills: strings.Contains(code, "kill")}
+	for node := range syntax.Preorder(file) {
+		switch node := node.(type) {
+		case *syntax.FuncDecl:
+			if node.Name != nil {
+				r.functions[node.Name.Value] = node.Body
+			}
+		case *syntax.Stmt:
+			r.hasBackground = r.hasBackground || node.Background
+			if setsPipefail().MatchString(commandLine(node)) {
+				r.ownPipefail = min(r.ownPipefail, start(node))
+			}
+		}
+	}
+	return r
+}
+
+var setsPipefail = lazyregexp.New(`^set (?:.* )?-\w*o pipefail `)
+
+// script rewrites the statements of a whole script. It puts them into groups: after an error in an expansion, bash
+// abandons the current group and ignores -e, which the beginning of the next one notices.
+func (r *rewriter) script(stmts []*syntax.Stmt) {
+	r.insertWords(start(stmts[0]), "{ ")
+	for i, stmt := range stmts {
+		r.statement(stmt, place{}.within(stmts, i))
+		isLast := i == len(stmts)-1
+		from, to := r.bounds(stmt)
+		if !isLast && (i%maxGroup < maxGroup-1 && !changesSyntax().MatchString(r.code[from:to]) || !strings.Contains(r.code[to:start(stmts[i+1])], "\n")) {
+			continue
+		}
+		if stmt.Background {
+			r.insertWords(int(stmt.Semicolon.Offset())+1, " "+call("reached")+"; }")
+		} else {
+			r.insertWords(to, "; "+call("reached")+"; }")
+		}
+		if isLast {
+			r.insert(len(r.code), "\n\n"+reporting(call("resume", stmt.Pos().Line())))
+		} else {
+			r.insertWords(start(stmts[i+1]), "{ "+reporting(call("resume", 0))+"; ")
+		}
+	}
+}
+
+// call returns a command that calls a function of the runtime. It is hidden from set -x, and its status does not stop the script.
+func call(function string, args ...any) string {
+	return `{ _rota_` + strings.TrimSpace(fmt.Sprintln(append([]any{function}, args...)...)) + ` "$_" && : "$_"; } 2>/dev/null`
+}
+
+// reporting lets a call print a message.
+func reporting(call string) string {
+	return strings.TrimSuffix(call, "2>/dev/null") + "219>&2 2>/dev/null"
+}
+
+func (r *rewriter) insert(at int, text string) { r.edits = append(r.edits, edit{at: at, text: text}) }
+
+// insertWords inserts a text between spaces, so that it does not join a keyword, a comment or an operator.
+func (r *rewriter) insertWords(at int, text string) {
+	if text != "" {
+		r.insert(at, " "+strings.TrimSpace(text)+" ")
+	}
+}
+
+// insertAll applies insertions to a script. Those at the same offset keep their order.
+func insertAll(code string, edits []edit) string {
+	t := template{code: code}
+	t.apply(edits)
+	return t.code
+}
+
+// bounds returns the offsets of a statement without its leading "!", its terminator and its here-documents.
+func (r *rewriter) bounds(stmt *syntax.Stmt) (from, to int) {
+	from, to = len(r.code), 0
+	switch cmd := stmt.Cmd.(type) {
+	case nil:
+	case *syntax.BinaryCmd:
+		from = start(stmt)
+		if isPipe(stmt) {
+			from, _ = r.bounds(pipeParts(stmt)[0])
+		}
+		_, to = r.bounds(cmd.Y)
+	default:
+		from, to = start(cmd), end(cmd)
+		if inner := innerStatement(cmd); inner != nil {
+			_, to = r.bounds(inner)
+		}
+	}
+	for _, redirect := range stmt.Redirs {
+		from, to = min(from, start(redirect)), max(to, end(redirect.Word))
+	}
+	return from, to
+}
+
+// innerStatement returns the statement with which a command such as "time load" ends, or nil.
+func innerStatement(command syntax.Command) *syntax.Stmt {
+	switch cmd := command.(type) {
+	case *syntax.TimeClause:
+		return cmd.Stmt
+	case *syntax.CoprocClause:
+		return cmd.Stmt
+	case *syntax.FuncDecl:
+		return cmd.Body
+	}
+	return nil
+}
+
+func (r *rewriter) list(stmts []*syntax.Stmt, p place) {
+	for i, stmt := range stmts {
+		r.statement(stmt, p.within(stmts, i))
+	}
+}
+
+// statement rewrites a statement and everything in it.
+func (r *rewriter) statement(stmt *syntax.Stmt, p place) {
+	if stmt.Negated {
+		p = p.as(tested)
+	}
+	if stmt.Background {
+		p.next, p.returns = nil, true // wait returns its status
+	}
+	from, to := r.bounds(stmt)
+	wrappers := r.wrappersOf(stmt, p)
+	for _, w := range wrappers {
+		r.insertWords(from, w.before)
+	}
+	r.command(stmt, p)
+	for _, w := range slices.Backward(wrappers) {
+		r.insertWords(to, w.after)
+	}
+	isDisowned := len(p.next) > 0 && strings.HasPrefix(commandLine(p.next[0]), "disown ")
+	if stmt.Background && !isDisowned {
+		r.insertWords(int(stmt.Semicolon.Offset())+1, " "+call("started", stmt.Pos().Line())+";")
+	}
+}
+
+// command rewrites the inside of a statement.
+func (r *rewriter) command(stmt *syntax.Stmt, p place) {
+	body := p
+	if p.scrutiny == tested {
+		body.scrutiny = ignored
+	}
+	switch cmd := stmt.Cmd.(type) {
+	case *syntax.BinaryCmd:
+		r.chain(stmt, cmd, p)
+	case *syntax.Block:
+		r.list(cmd.Stmts, body)
+	case *syntax.Subshell:
+		r.list(cmd.Stmts, body)
+	case *syntax.IfClause:
+		for branch := cmd; branch != nil; branch = branch.Else {
+			r.list(branch.Cond, body.before(branch.Then, firstStatements(branch.Else)))
+			r.list(branch.Then, body)
+		}
+	case *syntax.WhileClause:
+		r.list(cmd.Cond, body.before(cmd.Do))
+		r.list(cmd.Do, body)
+	case *syntax.ForClause:
+		r.list(cmd.Do, body)
+	case *syntax.CaseClause:
+		for _, item := range cmd.Items {
+			r.list(item.Stmts, body)
+		}
+	case *syntax.FuncDecl:
+		r.statement(cmd.Body, place{returns: true, inFunction: true, numbered: p.numbered, depth: p.depth})
+	case *syntax.TimeClause, *syntax.CoprocClause:
+		if inner := innerStatement(cmd); inner != nil {
+			r.statement(inner, p)
+		}
+	}
+	r.expansions(stmt, p)
+	r.builtin(stmt, p)
+}
+
+// firstStatements returns the statements with which an elif or else branch begins.
+func firstStatements(branch *syntax.IfClause) []*syntax.Stmt {
+	if branch == nil {
+		return nil
+	}
+	return slices.Concat(branch.Cond, branch.Then)
+}
+
+// builtin corrects the commands of bash itself.
+func (r *rewriter) builtin(stmt *syntax.Stmt, p place) {
+	// An assignment such as ((n++)) has status 1 if its value is 0, although nothing has failed.
+	isUnused := p.scrutiny == untested && !p.returns && !r.isRead(p, "?")
+	switch cmd := stmt.Cmd.(type) {
+	case *syntax.ArithmCmd:
+		if isUnused && cmd.X != nil && assigns().MatchString(r.code[start(cmd.X):end(cmd.X)]) {
+			r.insert(int(cmd.Right.Offset()), ",1")
+		}
+	case *syntax.LetClause:
+		if isUnused && assigns().MatchString(r.code[start(cmd.Exprs[len(cmd.Exprs)-1]):end(cmd)]) {
+			r.insert(end(cmd), " 1")
+		}
+	case *syntax.DeclClause:
+		if copiesFunctions().MatchString(r.code[start(cmd):end(cmd)]) { // the other shell needs the functions that they call
+			r.insert(end(cmd), " "+functionsOf(r.runtime()))
+		}
+	}
+	if r.opensFiles(stmt, p) {
+		r.insert(start(stmt.Redirs[0]), fmt.Sprintf(" 2>&$((_rota_opened=0,LINENO=%d,2)) ", stmt.Redirs[0].Pos().Line()))
+		r.insert(end(stmt.Redirs[len(stmt.Redirs)-1].Word), " 2>&$((_rota_opened=1,2))")
+	}
+}
+
+var (
+	assigns         = lazyregexp.New(`^["' ]*(?:\+\+|--|[\w$]+(?:\[.*\])?\s*(?:\+\+[\s"']*$|--[\s"']*$|[-+*/%|&^]?=[^=]))`)
+	copiesFunctions = lazyregexp.New(`^\w+(?:\s+-\w+)*\s+-\w*f\w*(?:\s+-\w+)*\s+[^-\s]`)
+)

@@ -1,0 +1,230 @@
+# The functions that a script for the default shell calls once it has been rewritten. docs/design/scripts.md explains them.
+#
+# Callers hide these functions from set -x with 2>/dev/null, so messages go to descriptor 219. They pass $_ as the last
+# argument, and most functions return the status with which they were called, so the script sees no change in $_ and $?.
+# A trap of the script can run inside a function, so even local names have the prefix.
+
+unset ROTA_RUNTIME
+_rota_on=1 _rota_piping=0 _rota_depth=0
+_rota_advice='; if that is expected, write "if COMMAND; then ...; fi" or add "|| true"'
+_rota_trap='{ _rota_error "$LINENO" "$_"; } 219>&2 2>/dev/null || BASH_COMMAND=$_rota_command eval "$_rota_then"'
+shopt -s inherit_errexit 2>/dev/null || :
+set -E
+trap "$_rota_trap" ERR
+
+_rota_keep() { return; }
+
+_rota_relax() {
+  local _rota_status=$?
+  set +e
+  return "$_rota_status"
+}
+
+_rota_is_strict() { [[ $- == *e* || ${_rota_strict-} ]]; }
+
+# _rota_report LINE STATUS DETAIL prints the message that proc.Result.ErrorLine recognizes.
+_rota_report() { echo "rota: line $1 of the script failed with status $2: $3" >&219; }
+
+# _rota_is_unread reports whether standard output is a pipe that has lost its reader. Only then does it count as readable.
+_rota_is_unread() { [[ -p /dev/fd/1 ]] && read -t 0 -u 1; }
+
+# _rota_real sets _rota_real to the last status of a pipe that is neither success nor SIGPIPE, or to 0.
+_rota_real() {
+  local _rota_part
+  _rota_real=0
+  for _rota_part; do ((_rota_part == 0 || _rota_part == 141)) || _rota_real=$_rota_part; done
+}
+
+# _rota_is_forgiven takes the statuses of the current pipe, and reports whether its reader has merely stopped early.
+_rota_is_forgiven() {
+  _rota_real "$@"
+  [[ ${!#} == 0 && ($_rota_real == 0 || ${_rota_reader-} == quiet) ]]
+}
+
+# _rota_error LINE is the ERR trap. It fails if the trap has to evaluate _rota_then.
+_rota_error() {
+  local _rota_status=$? _rota_pipe=("${PIPESTATUS[@]}") _rota_text=$BASH_COMMAND IFS=' '
+  local _rota_is_pipe=$((_rota_piping == BASHPID)) _rota_then_exit=${_rota_strict-}
+  if ((_rota_is_pipe)) && _rota_is_forgiven "${_rota_pipe[@]}"; then
+    [[ $- != *e* ]] || { set +e; _rota_paused=1; }
+    return 0
+  fi
+  if ((_rota_status == 141 && _rota_depth > _rota_is_pipe)); then # this shell is a part of a pipe
+    _rota_real "${_rota_pipe[@]}"
+    if ((_rota_real == 0)) && _rota_is_unread; then # continue as plain bash does, with this trap in place of -e
+      [[ $- != *e* ]] || { set +e; _rota_strict=1; }
+      return 0
+    fi
+    _rota_then_exit=$((_rota_real ? _rota_real : 1)) # 141 would be forgiven
+  elif [[ $_rota_then_exit ]]; then
+    _rota_then_exit=$_rota_status
+  fi
+  while [[ $_rota_text == *'${_rota_on['*'advice}}}'* ]]; do _rota_text=${_rota_text%%'${_rota_on['*}${_rota_text#*'advice}}}'}; done
+  _rota_then= _rota_command=$_rota_text
+  if [[ ${_rota_handler-} && ($_rota_inherit || $_rota_scope == "$BASHPID:"*"${FUNCNAME[*]##_rota_*}") ]]; then
+    ((${#_rota_pipe[@]} > 1)) || _rota_pipe=("$_rota_status")
+    printf -v _rota_then '(exit %d)|' "${_rota_pipe[@]}" # restores $? and PIPESTATUS
+    _rota_then="{ ${_rota_then%|} && :; } 2>/dev/null; $_rota_handler"$'\n{ :; } 2>/dev/null\n'
+  fi
+  if _rota_is_strict; then
+    _rota_then+=${_rota_then_exit:+exit $_rota_then_exit}
+    [[ ${_rota_reader-} == quiet && $_rota_is_pipe == 0 ]] || _rota_explain "$1"
+  fi
+  [[ ! $_rota_then ]]
+}
+
+# _rota_explain LINE reports the failure that _rota_error is handling.
+_rota_explain() {
+  local _rota_line=$1 _rota_frame=2 _rota_command=${_rota_command%%$'\n'*}
+  while [[ ${BASH_SOURCE[_rota_frame]-$BASH_SOURCE} != "$BASH_SOURCE" ]]; do # the command is in a sourced file
+    _rota_line=${BASH_LINENO[_rota_frame++]}
+  done
+  [[ ${_rota_at-} != $((${#FUNCNAME[@]} - 1)):* ]] || _rota_line=${_rota_at#*:}
+  ((!_rota_is_pipe)) || _rota_line=$_rota_pipe_line
+  ((${_rota_opened-1})) || _rota_command='a redirection'
+  case ${#_rota_pipe[@]}:$_rota_command in
+  '1:return "$_rota_hidden"') _rota_line=${_rota_cause%% *} _rota_command=${_rota_cause#* } ;;
+  1:return*_rota_*) _rota_command='a function' ;;
+  1:*_rota_*) _rota_command=${_rota_command%%_rota_*} _rota_command=${_rota_command%"${_rota_command##*[!\$\{ ]}"}... ;;
+  1:*) ;;
+  *) _rota_command="the commands of the pipe ended with ${_rota_pipe[*]}" ;;
+  esac
+  ((_rota_status > 128 && _rota_status != 141)) || _rota_command+=$_rota_advice
+  _rota_report "$_rota_line" "$_rota_status" "$_rota_command"
+}
+
+# _rota_at LINE records the line of the next command, where LINENO is wrong.
+_rota_at() {
+  local _rota_status=$?
+  _rota_at=${#FUNCNAME[@]}:$1
+  return "$_rota_status"
+}
+
+# _rota_reached marks the end of a group of statements. After an error in an expansion, bash skips the rest of the group.
+_rota_reached() {
+  local _rota_status=$?
+  _rota_reached=1
+  return "$_rota_status"
+}
+
+# _rota_resume LINE stops the script unless the previous group has reached its end. LINE is that of the last statement if
+# the script ends here, and otherwise 0.
+_rota_resume() {
+  local _rota_status=$?
+  if [[ ! ${_rota_reached-} ]]; then
+    exec 2>&219
+    echo '  rota has stopped the script at this error. In arithmetic, write 10#$NAME for a number with a leading zero.' >&2
+    exit 1
+  fi
+  _rota_reached=
+  if (($1 && _rota_status)) && _rota_is_strict; then
+    _rota_report "$1" "$_rota_status" "the last statement ends with a false condition$_rota_advice"
+  fi
+  return "$_rota_status"
+}
+
+# _rota_answer LINE STATUSES succeeds if the condition before it has ended with one of the statuses that are its answers.
+_rota_answer() {
+  _rota_hidden=$? _rota_cause="$1 a condition has no answer"
+  _rota_is_strict && [[ ,$2, == *,$_rota_hidden,* ]] || return "$_rota_hidden"
+}
+
+# _rota_probe CONTEXT runs in a substitution after another has failed. It prints 1 if the script may continue, which is
+# where bash ignores -e.
+_rota_probe() {
+  if _rota_is_strict; then
+    [[ $1 == untested ]] || exit "$_rota_failed"
+    trap - ERR
+    set -e
+    (exit "$_rota_failed")
+  fi
+  echo 1
+  exit "$_rota_failed"
+}
+
+# _rota_before READER LINE, _rota_wrote and _rota_piped run before a pipe, after each of its writers, and after it.
+_rota_before() {
+  local _rota_status=$?
+  _rota_piping=$BASHPID _rota_reader=$1 _rota_pipe_line=$2 _rota_depth=$((${_rota_depth-0} + 1))
+  [[ -o pipefail ]] || _rota_reader=quiet
+  return "$_rota_status"
+}
+
+_rota_wrote() {
+  local _rota_status=$?
+  ((_rota_status != 141)) || _rota_is_unread || return 1
+  return "$_rota_status"
+}
+
+_rota_piped() {
+  local _rota_status=$? _rota_pipe=("${PIPESTATUS[@]}")
+  if _rota_is_forgiven "${_rota_pipe[@]}"; then
+    _rota_status=0
+  elif ((_rota_status == 141 && _rota_real)); then
+    _rota_status=$_rota_real
+  fi
+  [[ ! ${_rota_paused-} ]] || set -e
+  _rota_paused= _rota_piping=0 _rota_reader= _rota_depth=$((_rota_depth - 1))
+  return "$_rota_status"
+}
+
+# _rota_sending LINE begins a process substitution, and _rota_sent LINE sends its status to _rota_settle. bash 4.4 closes
+# descriptor 217 before it runs the trap.
+_rota_sending() {
+  local _rota_status=$?
+  _rota_depth=1 _rota_reader=
+  exec 218>&217
+  trap "{ _rota_sent $1; } 2>/dev/null" EXIT
+  return "$_rota_status"
+}
+
+_rota_sent() {
+  local _rota_status=$?
+  ((_rota_status == 141)) && _rota_is_unread && _rota_status=0
+  echo "$_rota_status $1" >&218
+}
+
+# _rota_settle LINE COUNT runs after a statement. It sets _rota_hidden if the statement could not open its redirections, or
+# if one of its COUNT process substitutions has failed.
+_rota_settle() {
+  local _rota_status=$? _rota_left=$2 _rota_result _rota_line
+  _rota_hidden=
+  ((${_rota_opened-1})) || _rota_hidden=1 _rota_cause="$1 a redirection" _rota_left=0
+  _rota_opened=1
+  while ((_rota_left--)); do
+    if ! IFS=' ' read -r -t 30 -u 217 _rota_result _rota_line; then
+      echo "rota: a process substitution on line $1 is still running after 30 seconds, and the script continues" >&219
+      break
+    fi
+    ((_rota_result == 0)) || _rota_hidden=$_rota_result _rota_cause="$_rota_line a command in a process substitution"
+  done
+  _rota_is_strict || _rota_hidden=
+  return "${_rota_hidden:-$_rota_status}"
+}
+
+_rota_is_hidden() {
+  local _rota_status=$?
+  [[ $_rota_hidden ]] || return "$_rota_status"
+}
+
+_rota_raise() { return "$_rota_hidden"; }
+
+# _rota_yield and _rota_adopt STATUS TRAP surround a command that may set -E or a trap. The script's ERR handler moves into a
+# variable, and _rota_error calls it where bash would.
+_rota_yield() {
+  local _rota_status=$?
+  [[ ${_rota_inherit-} ]] || set +E
+  return "$_rota_status"
+}
+
+_rota_adopt() {
+  local _rota_status=$1 IFS=' '
+  [[ ${_rota_on-} ]] || return "$_rota_status" # another shell runs an exported function
+  eval "set -- $2"
+  [[ ${3-} == "$_rota_trap" ]] || _rota_handler=${3-} _rota_scope=$BASHPID:${FUNCNAME[*]##_rota_*}
+  _rota_inherit=${-//[!E]/}
+  set -E
+  trap "$_rota_trap" ERR
+  [[ ${_rota_watching-} != "$BASHPID" ]] || _rota_watch
+  return "$_rota_status"
+}
