@@ -34,6 +34,9 @@ var pasted = lazyregexp.New(`(?:^|[\n;|&(])[ \t]*[^\s;|&()]*?([` + input.Blanks(
 
 // foreignSign describes the first character that looks like shell syntax but is not, or returns "".
 func foreignSign(script string) string {
+	if isASCII(script) {
+		return ""
+	}
 	for _, found := range pasted().FindStringSubmatch(script) {
 		if sign, ok := input.FindLookAlike(found); ok && found == sign.Text {
 			return sign.String()

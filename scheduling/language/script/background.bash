@@ -4,14 +4,14 @@
 # not seen to its line, and _rota_seen counts the statuses that wait -n has returned.
 _rota_own() { [[ ${_rota_owner-} == "$BASHPID" ]] || _rota_owner=$BASHPID _rota_jobs=() _rota_seen=(); }
 
+# _rota_started LINE records the job that the script has just started.
 _rota_started() {
+  declare -F kill >/dev/null || kill() { { _rota_kill "$@" && :; } 219>&2 2>/dev/null; }
+  declare -F wait >/dev/null || wait() { { _rota_wait "$@" && :; } 219>&2 2>/dev/null; }
   _rota_own
   _rota_jobs[$!]=$1
   if shopt -q checkjobs && [[ ${_rota_watching-} != "$BASHPID" ]]; then _rota_watch; fi
 }
-
-kill() { { _rota_kill "$@" && :; } 219>&2 2>/dev/null; }
-wait() { { _rota_wait "$@" && :; } 219>&2 2>/dev/null; }
 
 # _rota_kill forgets the jobs that it signals, because their status says nothing about their work.
 _rota_kill() {

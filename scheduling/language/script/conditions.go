@@ -34,8 +34,10 @@ var (
 // commandLine returns the literal words of a simple command, each followed by a space. For a pipe, it describes the
 // last command. It returns "test " for [[…]] and ((…)), and "" for other statements.
 func commandLine(stmt *syntax.Stmt) string {
-	parts := pipeParts(stmt)
-	last := parts[len(parts)-1]
+	last := stmt
+	if isPipe(stmt) {
+		last = stmt.Cmd.(*syntax.BinaryCmd).Y
+	}
 	switch last.Cmd.(type) {
 	case *syntax.TestClause, *syntax.ArithmCmd, *syntax.LetClause:
 		return "test "

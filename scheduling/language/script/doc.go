@@ -4,5 +4,5 @@
 // and [Refusals] rejects the places in which a variable would not be exactly one value. [LaunchOf] returns the command
 // line of a script. For the default shell, it rewrites the script so that no failure is hidden or invented.
 //
-// The package keeps no state, and is safe for concurrent use.
+// The package is safe for concurrent use.
 package script

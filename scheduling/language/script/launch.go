@@ -1,15 +1,14 @@
 package script
 
 import (
-	_ "embed"
 	"errors"
 	"fmt"
 	"strings"
 
+	lru "github.com/hashicorp/golang-lru"
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -22,27 +21,25 @@ type Launch struct {
 	Env []string
 }
 
-var (
-	//go:embed runtime.bash
-	baseRuntime string
-	//go:embed background.bash
-	backgroundRuntime string
-)
-
 // prelude begins the first line of a rewritten script. Before version 5.1, bash counts the lines of -c from 0, and so starts
 // again with an empty line in front.
-const prelude = `((LINENO)) || exec "$BASH" %s -c $'\n'"$BASH_EXECUTION_STRING" "$0"; eval "$ROTA_RUNTIME"; `
+const prelude = `((LINENO)) || exec "$BASH" %s -c $'\n'"$BASH_EXECUTION_STRING" "$0"; eval "$_rota_needed"; _rota_begin; `
+
+// recent holds prepared scripts of at most maxRecent bytes, because preparing one can take a millisecond.
+var recent, _ = lru.New(256) // it fails only for a size below 1
+
+const maxRecent = 32 << 10
 
 // LaunchOf returns how to start a task of the shell driver whose references have been expanded.
 func LaunchOf(job string, task *model.Task) (Launch, error) {
 	code, interpreter := task.Script()
 	launch := Launch{Argv: interpreter}
 	if task.RunsDefaultShell() && isCompound(code) {
-		rewritten, runtime, err := rewrite(code)
+		p, err := prepare(task.Shell, code)
 		if err != nil {
 			return Launch{}, err
 		}
-		code, launch.Env = fmt.Sprintf(prelude, strings.Join(interpreter[1:], " "))+rewritten, []string{"ROTA_RUNTIME=" + runtime}
+		code, launch.Env = p.code, []string{"_rota_needed=" + p.functions, "_rota_library=" + theLibrary().all}
 	}
 	switch {
 	case input.Shebang(code) != nil:
@@ -55,39 +52,45 @@ func LaunchOf(job string, task *model.Task) (Launch, error) {
 	return launch, nil
 }
 
+// A prepared script has its prelude and its insertions. functions holds the definitions that it needs at the start.
+type prepared struct{ code, functions string }
+
+func prepare(shell, code string) (prepared, error) {
+	key := [2]string{shell, code}
+	if p, ok := recent.Get(key); ok {
+		return p.(prepared), nil
+	}
+	rewritten, err := rewrite(code)
+	if err != nil {
+		return prepared{}, err
+	}
+	rewritten = fmt.Sprintf(prelude, strings.TrimPrefix(shell, "bash ")) + rewritten
+	p := prepared{rewritten, theLibrary().neededBy(rewritten)}
+	if len(rewritten) <= maxRecent {
+		recent.Add(key, p)
+	}
+	return p, nil
+}
+
 // isCompound reports whether a script may have more than one command. bash replaces itself with a single command, whose
 // status and signals rota then sees directly.
 func isCompound(code string) bool { return strings.ContainsAny(strings.TrimSpace(code), "\n;|&(`") }
 
-// rewrite returns a script for the default shell with its insertions, and the functions that these call.
-func rewrite(code string) (rewritten, runtime string, err error) {
+// rewrite returns a script for the default shell with its insertions.
+func rewrite(code string) (string, error) {
 	if (len(code)-len(strings.TrimRight(code, `\`)))%2 == 1 {
 		code += `\` // the last backslash is a literal one, and must not escape an insertion
 	}
 	file, err := Parse(code, syntax.LangBash)
 	if errors.Is(err, errUnclosed) {
-		return "", "", err
+		return "", err
 	}
 	if err != nil || len(file.Stmts) == 0 { // only a job that was stored before 0.7.0 can have a script that does not parse
-		return code, baseRuntime, nil
+		return code, nil
 	}
 	r := newRewriter(code, file)
 	r.script(file.Stmts)
-	return insertAll(code, r.edits), r.runtime(), nil
-}
-
-func (r *rewriter) runtime() string {
-	if r.hasBackground {
-		return baseRuntime + backgroundRuntime
-	}
-	return baseRuntime
-}
-
-var runtimeFunction = lazyregexp.New(`(?m)^_rota_\w+\(\)`)
-
-// functionsOf returns the names of rota's functions in a runtime, separated by spaces.
-func functionsOf(runtime string) string {
-	return strings.ReplaceAll(strings.Join(runtimeFunction().FindAllString(runtime, -1), " "), "()", "")
+	return insertAll(code, r.edits), nil
 }
 
 // fileName returns the name that a script sees in $0. Scripts derive the names of their locks and logs from it.

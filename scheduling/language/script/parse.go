@@ -57,8 +57,9 @@ func (r shallowReader) Read(p []byte) (int, error) {
 // other node.
 func Words(node syntax.Node) (words []string) {
 	if call, ok := node.(*syntax.CallExpr); ok {
-		for _, arg := range call.Args {
-			words = append(words, arg.Lit())
+		words = make([]string, len(call.Args))
+		for i, arg := range call.Args {
+			words[i] = arg.Lit()
 		}
 	}
 	return words

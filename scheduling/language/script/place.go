@@ -53,7 +53,7 @@ func (p place) as(t scrutiny) place {
 
 // before returns the place of a condition after which the first statement of any of the lists may run.
 func (p place) before(lists ...[]*syntax.Stmt) place {
-	p.next = slices.Clone(p.next[:min(len(p.next), maxGroup)])
+	p.next = slices.Clip(p.next)
 	for _, list := range lists {
 		p.next = append(p.next, list[:min(len(list), 1)]...)
 	}
@@ -62,7 +62,7 @@ func (p place) before(lists ...[]*syntax.Stmt) place {
 
 // isRead reports whether a command that runs directly after a place reads one of some variables, also in a function.
 func (r *rewriter) isRead(p place, names ...string) bool {
-	return slices.ContainsFunc(p.next, func(stmt *syntax.Stmt) bool {
+	return r.readsStatus && slices.ContainsFunc(p.next, func(stmt *syntax.Stmt) bool {
 		first := firstCommand(stmt)
 		if simple, ok := first.(*syntax.Stmt); ok && len(Words(simple.Cmd)) > 0 {
 			if body := r.functions[Words(simple.Cmd)[0]]; body != nil && readsVariable(firstCommand(body), names...) {

@@ -21,16 +21,22 @@ type rewriter struct {
 	ownPipefail int
 	// hasBackground is true if the script uses &, and kills if it may signal a process.
 	hasBackground, kills bool
+	// readsStatus is false if the script certainly reads neither $? nor PIPESTATUS.
+	readsStatus bool
 }
 
-// maxGroup bounds the statements of a group, because bash recurses for each of them.
-const maxGroup = 500
+// maxGroup bounds the statements of a group, because bash parses all of them before it runs the first.
+const maxGroup = 8
 
-// changesSyntax matches a statement that must run before bash parses the following ones.
-var changesSyntax = lazyregexp.New(`\b(?:shopt|alias|source|eval)\b|(?:^|\s)\.\s`)
+// changesSyntax reports whether a statement may have to run before bash parses the following ones.
+func changesSyntax(stmt string) bool {
+	return slices.ContainsFunc([]string{"shopt", "alias", "source", "eval", ". "}, func(word string) bool { return strings.Contains(stmt, word) })
+}
 
 func newRewriter(code string, file *syntax.File) *rewriter {
 	r := &rewriter{code: code, functions: map[string]*syntax.Stmt{}, ownPipefail: len(code), kills: strings.Contains(code, "kill")}
+	r.readsStatus = strings.Contains(code, "$?") || strings.Contains(code, "${?") || strings.Contains(code, "PIPESTATUS")
+	hasPipefail := strings.Contains(code, "pipefail")
 	for node := range syntax.Preorder(file) {
 		switch node := node.(type) {
 		case *syntax.FuncDecl:
@@ -39,7 +45,7 @@ func newRewriter(code string, file *syntax.File) *rewriter {
 			}
 		case *syntax.Stmt:
 			r.hasBackground = r.hasBackground || node.Background
-			if setsPipefail().MatchString(commandLine(node)) {
+			if hasPipefail && setsPipefail().MatchString(commandLine(node)) {
 				r.ownPipefail = min(r.ownPipefail, start(node))
 			}
 		}
@@ -54,10 +60,12 @@ var setsPipefail = lazyregexp.New(`^set (?:.* )?-\w*o pipefail `)
 func (r *rewriter) script(stmts []*syntax.Stmt) {
 	r.insertWords(start(stmts[0]), "{ ")
 	for i, stmt := range stmts {
-		r.statement(stmt, place{}.within(stmts, i))
+		p := place{}.within(stmts, i)
+		r.statement(stmt, p)
 		isLast := i == len(stmts)-1
 		from, to := r.bounds(stmt)
-		if !isLast && (i%maxGroup < maxGroup-1 && !changesSyntax().MatchString(r.code[from:to]) || !strings.Contains(r.code[to:start(stmts[i+1])], "\n")) {
+		isDue := i%maxGroup == maxGroup-1 || changesSyntax(r.code[from:to])
+		if !isLast && (!isDue || !strings.Contains(r.code[to:start(stmts[i+1])], "\n") || r.isRead(p, "PIPESTATUS")) {
 			continue
 		}
 		if stmt.Background {
@@ -75,7 +83,10 @@ func (r *rewriter) script(stmts []*syntax.Stmt) {
 
 // call returns a command that calls a function of the runtime. It is hidden from set -x, and its status does not stop the script.
 func call(function string, args ...any) string {
-	return `{ _rota_` + strings.TrimSpace(fmt.Sprintln(append([]any{function}, args...)...)) + ` "$_" && : "$_"; } 2>/dev/null`
+	for _, arg := range args {
+		function += " " + fmt.Sprint(arg)
+	}
+	return "{ _rota_" + function + ` "$_" && : "$_"; } 2>/dev/null`
 }
 
 // reporting lets a call print a message.
@@ -146,6 +157,7 @@ func (r *rewriter) statement(stmt *syntax.Stmt, p place) {
 	if stmt.Negated {
 		p = p.as(tested)
 	}
+	next := p.next
 	if stmt.Background {
 		p.next, p.returns = nil, true // wait returns its status
 	}
@@ -158,11 +170,12 @@ func (r *rewriter) statement(stmt *syntax.Stmt, p place) {
 	for _, w := range slices.Backward(wrappers) {
 		r.insertWords(to, w.after)
 	}
-	isDisowned := len(p.next) > 0 && strings.HasPrefix(commandLine(p.next[0]), "disown ")
-	if stmt.Background && !isDisowned {
-		r.insertWords(int(stmt.Semicolon.Offset())+1, " "+call("started", stmt.Pos().Line())+";")
+	if stmt.Background && !slices.ContainsFunc(next, isDisown) {
+		r.insertWords(int(stmt.Semicolon.Offset())+1, " "+call("load started", stmt.Pos().Line())+";")
 	}
 }
+
+func isDisown(stmt *syntax.Stmt) bool { return strings.HasPrefix(commandLine(stmt), "disown ") }
 
 // command rewrites the inside of a statement.
 func (r *rewriter) command(stmt *syntax.Stmt, p place) {
@@ -225,7 +238,7 @@ func (r *rewriter) builtin(stmt *syntax.Stmt, p place) {
 		}
 	case *syntax.DeclClause:
 		if copiesFunctions().MatchString(r.code[start(cmd):end(cmd)]) { // the other shell needs the functions that they call
-			r.insert(end(cmd), " "+functionsOf(r.runtime()))
+			r.insert(end(cmd), " "+strings.Join(theLibrary().names, " "))
 		}
 	}
 	if r.opensFiles(stmt, p) {

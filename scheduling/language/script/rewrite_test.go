@@ -31,6 +31,7 @@ var rules = []launch{
 	{code: "yes | head -1 || echo ${PIPESTATUS[*]}; if true | false; then :; else echo ${PIPESTATUS[*]}; fi", stdout: "y\n141 0\n0 1"},
 	{code: "set +e; show() { echo $((PIPESTATUS[1])); }; true | (exit 4); show", stdout: "4"},
 	{code: "false || echo $? | cat; sleep 60 >/dev/null & jobs -p | wc -l; kill -PIPE $!", stdout: "1\n1"},
+	{code: strings.Repeat("true | true\necho ${PIPESTATUS[1]} >/dev/null\ntrue\n", maxGroup)},
 
 	// Arithmetic.
 	{code: "for m in 07 08; do echo $((m)); done\necho next", stdout: "7", status: 1, stderr: "line 1: 08: value too great"},
@@ -70,6 +71,7 @@ var rules = []launch{
 	{code: "echo a | while read -r db; do sleep 5 >/dev/null 2>&1 & done; wait", status: 1, stderr: "still runs"},
 	{code: "sh -c 'exit 3' & true", status: 3, stderr: "a command in the background"},
 	{code: "(trap '' PIPE; sleep 5) >/dev/null 2>&1 & p=$!; trap 'kill -PIPE $p; echo $?' EXIT; true", stdout: "0"},
+	{code: "sleep 5 >/dev/null 2>&1 & disown; wait; true"},
 	{code: "trap 'echo once' EXIT; (sh -c : & wait); sleep 5 >/dev/null 2>&1 & exit 4; true", stdout: "once", status: 4},
 
 	// The script's own traps and functions.
@@ -84,7 +86,7 @@ var rules = []launch{
 	{code: "echo \"trap 'echo handler' ERR; f() { false; }\" > lib\n. ./lib\nf", status: 1, stderr: "line 3"},
 	{code: "echo \"set -E; trap 'echo handler' ERR\" > lib\n. ./lib\nf() { false; }; f", stdout: "handler", status: 1, stderr: "line 3"},
 	{code: "f() { yes | head -1 && echo \"$(false)b\"; }; export -f f; bash -c f; env -i bash -c \"$(declare -f f); f\"", stdout: "y\nb\ny\nb"},
-	{code: "IFS=$'\\n'; set -a; yes | head -1; true & wait; echo \"${ROTA_RUNTIME-}$(false)\"", stdout: "y", status: 1, stderr: stopped},
+	{code: "IFS=$'\\n'; set -a; yes | head -1; true & wait; env | grep '^_rota_[ln].*=.' || echo \"$(false)\"", stdout: "y", status: 1, stderr: stopped},
 	{code: "cat <<END\n  END\necho next", status: 1, stderr: "never ends"},
 }
 
@@ -162,7 +164,7 @@ func FuzzRewrite(f *testing.F) {
 		if _, err := Parse(code, syntax.LangBash); err != nil {
 			return
 		}
-		rewritten, _, err := rewrite(code)
+		rewritten, err := rewrite(code)
 		if err != nil {
 			return
 		}

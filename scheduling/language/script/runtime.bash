@@ -2,15 +2,26 @@
 #
 # Callers hide these functions from set -x with 2>/dev/null, so messages go to descriptor 219. They pass $_ as the last
 # argument, and most functions return the status with which they were called, so the script sees no change in $_ and $?.
-# A trap of the script can run inside a function, so even local names have the prefix.
+# A trap of the script can run inside a function, so even local names have the prefix. To start quickly, a script gets only the
+# functions that it names and those that they name; _rota_library holds all of them.
 
-unset ROTA_RUNTIME
-_rota_on=1 _rota_piping=0 _rota_depth=0
-_rota_advice='; if that is expected, write "if COMMAND; then ...; fi" or add "|| true"'
-_rota_trap='{ _rota_error "$LINENO" "$_"; } 219>&2 2>/dev/null || BASH_COMMAND=$_rota_command eval "$_rota_then"'
-shopt -s inherit_errexit 2>/dev/null || :
-set -E
-trap "$_rota_trap" ERR
+# _rota_begin runs before the script.
+_rota_begin() {
+  export -n _rota_needed _rota_library
+  _rota_on=1 _rota_piping=0 _rota_depth=0
+  _rota_advice='; if that is expected, write "if COMMAND; then ...; fi" or add "|| true"'
+  _rota_trap='{ _rota_error "$LINENO" "$_"; } 219>&2 2>/dev/null || BASH_COMMAND=$_rota_command eval "$_rota_then"'
+  shopt -s inherit_errexit 2>/dev/null || :
+  set -E
+  trap "$_rota_trap" ERR
+}
+
+# _rota_load NAME ARGUMENT calls a function that the script does not need at its start.
+_rota_load() {
+  eval "${_rota_library-}"
+  _rota_library=
+  "_rota_$1" "$2"
+}
 
 _rota_keep() { return; }
 
@@ -44,6 +55,10 @@ _rota_is_forgiven() {
 # _rota_error LINE is the ERR trap. It fails if the trap has to evaluate _rota_then.
 _rota_error() {
   local _rota_status=$? _rota_pipe=("${PIPESTATUS[@]}") _rota_text=$BASH_COMMAND IFS=' '
+  _rota_load handle "$1"
+}
+
+_rota_handle() {
   local _rota_is_pipe=$((_rota_piping == BASHPID)) _rota_then_exit=${_rota_strict-}
   if ((_rota_is_pipe)) && _rota_is_forgiven "${_rota_pipe[@]}"; then
     [[ $- != *e* ]] || { set +e; _rota_paused=1; }
@@ -60,8 +75,8 @@ _rota_error() {
     _rota_then_exit=$_rota_status
   fi
   while [[ $_rota_text == *'${_rota_on['*'advice}}}'* ]]; do _rota_text=${_rota_text%%'${_rota_on['*}${_rota_text#*'advice}}}'}; done
-  _rota_then= _rota_command=$_rota_text
-  if [[ ${_rota_handler-} && ($_rota_inherit || $_rota_scope == "$BASHPID:"*"${FUNCNAME[*]##_rota_*}") ]]; then
+  _rota_then= _rota_command=$_rota_text _rota_text=${FUNCNAME[*]:2}
+  if [[ ${_rota_handler-} && ($_rota_inherit || $_rota_scope == "$BASHPID:"*"${_rota_text#_rota_error}") ]]; then
     ((${#_rota_pipe[@]} > 1)) || _rota_pipe=("$_rota_status")
     printf -v _rota_then '(exit %d)|' "${_rota_pipe[@]}" # restores $? and PIPESTATUS
     _rota_then="{ ${_rota_then%|} && :; } 2>/dev/null; $_rota_handler"$'\n{ :; } 2>/dev/null\n'
@@ -73,13 +88,13 @@ _rota_error() {
   [[ ! $_rota_then ]]
 }
 
-# _rota_explain LINE reports the failure that _rota_error is handling.
+# _rota_explain LINE reports the failure that _rota_error has caught, four calls up.
 _rota_explain() {
-  local _rota_line=$1 _rota_frame=2 _rota_command=${_rota_command%%$'\n'*}
+  local _rota_line=$1 _rota_frame=4 _rota_command=${_rota_command%%$'\n'*}
   while [[ ${BASH_SOURCE[_rota_frame]-$BASH_SOURCE} != "$BASH_SOURCE" ]]; do # the command is in a sourced file
     _rota_line=${BASH_LINENO[_rota_frame++]}
   done
-  [[ ${_rota_at-} != $((${#FUNCNAME[@]} - 1)):* ]] || _rota_line=${_rota_at#*:}
+  [[ ${_rota_at-} != $((${#FUNCNAME[@]} - 3)):* ]] || _rota_line=${_rota_at#*:}
   ((!_rota_is_pipe)) || _rota_line=$_rota_pipe_line
   ((${_rota_opened-1})) || _rota_command='a redirection'
   case ${#_rota_pipe[@]}:$_rota_command in
@@ -225,6 +240,6 @@ _rota_adopt() {
   _rota_inherit=${-//[!E]/}
   set -E
   trap "$_rota_trap" ERR
-  [[ ${_rota_watching-} != "$BASHPID" ]] || _rota_watch
+  [[ ${_rota_watching-} != "$BASHPID" ]] || _rota_load watch ""
   return "$_rota_status"
 }

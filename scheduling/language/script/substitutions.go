@@ -11,7 +11,7 @@ import (
 )
 
 // guard follows a command substitution. It expands to nothing, or stops the shell before the command starts.
-const guard = `${_rota_on[!(_rota_failed=$?)]+${_rota_on[0$({ _rota_probe %s; } 2>/dev/null)]+` +
+const guard = `${_rota_on[!(_rota_failed=$?)]+${_rota_on[0$({ _rota_load probe %s; } 2>/dev/null)]+` +
 	`${_rota?line %d of the script failed with status $_rota_failed: a command in a substitution$_rota_advice}}}`
 
 // expansions rewrites the substitutions in the words of a statement.

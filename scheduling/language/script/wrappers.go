@@ -115,7 +115,7 @@ func (r *rewriter) opensFiles(stmt *syntax.Stmt, p place) bool {
 // awaited returns the process substitutions whose status a statement waits for.
 func (r *rewriter) awaited(stmt *syntax.Stmt, p place) []*syntax.ProcSubst {
 	found := processSubstitutions(stmt)
-	if command := commandLine(stmt); len(found) == 0 || p.scrutiny == ignored || strings.HasPrefix(command, "exec ") || quietSearch().MatchString(command) || !r.canFollow(stmt, p) {
+	if len(found) == 0 || p.scrutiny == ignored || strings.HasPrefix(commandLine(stmt), "exec ") || quietSearch().MatchString(commandLine(stmt)) || !r.canFollow(stmt, p) {
 		return nil
 	}
 	return found

@@ -83,7 +83,7 @@ function ScriptFields({ task, change }: TaskProps) {
   // The server keeps the first default even for a script with &, so a script that gets an ampersand asks for the second.
   const typeScript = (command = "") => {
     const getsAmpersand = command.split("&").length > (task.command ?? "").split("&").length;
-    change(getsAmpersand && task.shell === defaultShells[0] ? { command, shell: defaultShells[1] } : { command });
+    change({ command, shell: getsAmpersand && task.shell === defaultShells[0] ? defaultShells[1] : task.shell });
   };
   return (
     <>
