@@ -120,8 +120,11 @@ func explain(r model.ExitResult, f finding) string {
 	switch signal := signalOf(status); {
 	case signal != "" && !(signal == "SIGHUP" && f.usage): // git exits with 129 after a usage message
 		return where + Join(killedBy+signal, cmp.Or(f.crashOf(signal), detail))
-	case f.stop != nil && f.rank < plainRank:
+	case f.stop != nil && (f.rank < plainRank || ownFinding().MatchString(detail)):
 		return f.stop.text
+	}
+	if unset := unsetVariable().FindStringSubmatch(f.line); unset != nil {
+		return where + f.line + "; write ${" + unset[1] + ":-} if it may be unset"
 	}
 	return where + f.line
 }

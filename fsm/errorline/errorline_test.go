@@ -134,6 +134,8 @@ func TestScripts(t *testing.T) {
 		{"+ make\nwarning: old\n" + inner, "", unexplained},
 		{"cp: no file\n" + inner + outer + "rm: cannot remove x\n", "removed\n", "line 7: cp: no file"},
 		{inner + "/usr/bin/bash: line 9: _" + outer, "", unexplained},
+		{"cat: ignored\n" + stopAt("2", "1", "its command still runs"), "", "line 2 of the script failed with status 1: its command still runs"},
+		{"bash: line 2: DAY: unbound variable\n", "", "bash: line 2: DAY: unbound variable; write ${DAY:-} if it may be unset"},
 		{"no newline" + inner, "", "line 7: no newline"},
 		{stopAt("2", "1", "false") + "磁盘已满\n" + outer, "", "line 9: 磁盘已满"},
 		{stopAt("2", "5", "false") + "the upload has failed\n", "", "the upload has failed"},

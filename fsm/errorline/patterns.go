@@ -33,6 +33,10 @@ var (
 	// scriptStop matches the message that the default shell prints when a script fails. Package script defines it. After a
 	// failed substitution, bash prints it as its own error.
 	scriptStop = lazyregexp.New(`(?:\S+: (?:line \d+: )?_)?rota: ((line \d+) of the script failed with status (\d+): (.*))`)
+	// ownFinding matches the details of such a message that no command has explained.
+	ownFinding = lazyregexp.New(`^(?:its command still runs|the last statement ends)`)
+	// unsetVariable matches the error of bash under its option -u, which gives no advice.
+	unsetVariable = lazyregexp.New(`: \$?(\S+): unbound variable$`)
 	// generic matches progress reports, and what common runtimes and tools print after any failure.
 	generic = lazyregexp.New(`^(::progress \d.*|Node\.js v\d.*|exit status \d+|g?make(\[\d+\])?: \*\*\* \[.*|npm (ERR!|error) .*complete log.*|Execution halted)$`)
 	// secondary matches the commands that set -x prints, and the lines that tools add to an error message.

@@ -15,8 +15,8 @@ const (
 	// DefaultShell stops a script at a failed command, a failed pipe or an unset variable.
 	DefaultShell = "bash -euo pipefail"
 	// BackgroundShell is DefaultShell, but also fails a script that ends before the commands that it has started with &.
-	// bash itself ignores the option in a script.
-	BackgroundShell = DefaultShell + " -O checkjobs"
+	// bash itself ignores checkjobs in a script. A node of 0.6.0 takes this value for the author's own, and needs inherit_errexit.
+	BackgroundShell = DefaultShell + " -O checkjobs -O inherit_errexit"
 	// ShebangShell stands for the interpreter and the options that the script's #! line names.
 	ShebangShell = "#! line"
 	// SystemShell runs the script of a stored task that names no shell.
@@ -122,7 +122,7 @@ func (t *Task) evaluatesVariables() bool {
 func (t *Task) RunsDefaultShell() bool { return t.Shell == DefaultShell || t.Shell == BackgroundShell }
 
 // backgroundOperator matches an ampersand that may start a command in the background.
-var backgroundOperator = lazyregexp.New(`(?:^|[^&<>|])&(?:[^&>]|$)`)
+var backgroundOperator = lazyregexp.New(`(?:^|[^&<>|])&(?:[\s)#]|$)`)
 
 // DerivedShell returns the shell of a script whose task names none.
 func (t *Task) DerivedShell() string {

@@ -9,6 +9,18 @@ var scriptMutants = []mutant{
 		test:    "^TestLaunch$", in: "./scheduling/language/script",
 	},
 	{
+		name: "early-reader-fails-pipe", breaks: "a pipe is false when grep -q has stopped reading.",
+		promise: "a script in which nothing fails behaves as it does under plain bash.",
+		edits:   []edit{{"scheduling/language/script/wrappers.go", `return !hasOwnPipefail && `, `return hasOwnPipefail && `}},
+		test:    "^TestScriptsFollowPlainBash$", in: "./scheduling/language/script",
+	},
+	{
+		name: "substitution-hides-failure", breaks: "a command starts although its argument has failed.",
+		promise: "a script stops at a failure that it does not test.",
+		edits:   []edit{{"scheduling/language/script/substitutions.go", `if context != "" {`, `if context == "tested" {`}},
+		test:    "^TestScriptsFollowPlainBash$", in: "./scheduling/language/script",
+	},
+	{
 		name: "document-expands-text", breaks: "a quoted here-document with a reference runs its backquotes.",
 		promise: "a reference in a script is one value, and changes nothing else.",
 		edits:   []edit{{"scheduling/language/script/bind.go", " || c == '`':", ":"}},

@@ -22,6 +22,9 @@ func shellJob(t *testing.T, inJob, inTask, script string) *model.JobSpec {
 func TestShellOfAScript(t *testing.T) {
 	for _, c := range []struct{ inJob, inTask, script, want string }{
 		{script: "load", want: model.DefaultShell},
+		{script: "load & wait", want: model.BackgroundShell},
+		{script: "load 'http://h/?a=1&b=2' 2>&1 && load &>log", want: model.DefaultShell},
+		{inTask: `shell = "bash -euo pipefail"`, script: "load & wait", want: model.DefaultShell},
 		{script: "#!/bin/sh\nload", want: model.ShebangShell},
 		{inJob: `shell = "/bin/sh -e"`, script: "load", want: "/bin/sh -e"},
 		{inJob: `shell = "/bin/sh"`, script: "#!/usr/bin/env python3\nload()", want: model.ShebangShell},

@@ -31,6 +31,11 @@ func (r *rewriter) andList(parts []*syntax.Stmt, p place) {
 	isCondition := p.scrutiny != untested || jumps().MatchString(commandLine(lastCommand(last))) || r.isRead(p, "?", "PIPESTATUS")
 	opened := 0
 	for i, part := range parts[:len(parts)-1] {
+		if !isCondition && isFilter(part) {
+			r.filter(part, p.before(parts[i+1:]))
+			opened++
+			continue
+		}
 		if isCondition || r.isCondition(part) {
 			r.statement(part, p.before(parts[i+1:]))
 			continue
@@ -49,14 +54,23 @@ func (r *rewriter) andList(parts []*syntax.Stmt, p place) {
 	r.insertWords(to, strings.Repeat("; }", opened))
 }
 
+// filter rewrites a search before && that writes to a file. It may find nothing, but any other failure stops the script.
+func (r *rewriter) filter(stmt *syntax.Stmt, p place) {
+	from, to := r.bounds(stmt)
+	p.isFilter = true
+	r.insertWords(from, "{")
+	r.statement(stmt, p)
+	r.insertWords(to, "|| "+call("filtered", stmt.Pos().Line())+" || "+raiseHidden+"; "+call("keep"))
+}
+
 var variable = lazyregexp.New(`^"?\$\{?\w+(?:\?|:?-\w*)?\}?"?$`)
 
 // isCondition reports whether a statement ends with a known condition, or calls a function that consists of one.
 func (r *rewriter) isCondition(stmt *syntax.Stmt) bool {
 	name, _, _ := strings.Cut(commandLine(stmt), " ")
-	if body := r.functions[name]; body != nil {
-		block, ok := body.Cmd.(*syntax.Block)
-		return ok && len(block.Stmts) == 1 && answersOf(lastCommand(body)) != ""
+	if f := r.functions[name]; f != nil {
+		block, ok := f.body.Cmd.(*syntax.Block)
+		return ok && len(block.Stmts) == 1 && answersOf(lastCommand(f.body)) != ""
 	}
 	return answersOf(lastCommand(stmt)) != ""
 }
@@ -67,15 +81,14 @@ var showsJobs = lazyregexp.New(`^(?:jobs|trap) `)
 // pipe rewrites the commands of a pipe. Each writer gets a wrapper that checks whether status 141 comes from its reader.
 func (r *rewriter) pipe(stmt *syntax.Stmt, p place) {
 	parts := pipeParts(stmt)
-	checksWriters := r.forgives(stmt, p) && !quietSearch().MatchString(commandLine(stmt))
+	checksWriters := r.forgives(stmt, p) && !r.endsQuietly(stmt, p)
 	if p.scrutiny == tested && answersOf(parts[len(parts)-1]) != "" {
 		p.scrutiny = ignored
 	}
-	p.returns, p.next = p.returns || r.isRead(p, "?", "PIPESTATUS"), nil
+	p.returns, p.next, p.isFilter = p.returns || r.isRead(p, "?", "PIPESTATUS"), nil, false
 	for i, part := range parts {
 		from, to := r.bounds(part)
-		// With |&, the group would also send the lines of set -x into the pipe.
-		isChecked := checksWriters && i < len(parts)-1 && !showsJobs().MatchString(commandLine(part)) && !strings.Contains(r.code[to:start(parts[i+1])], "|&")
+		isChecked := checksWriters && i < len(parts)-1 && !showsJobs().MatchString(commandLine(part))
 		var w wrapper
 		if isChecked {
 			w = wrapper{"{ ", "; " + call("wrote") + "; }"}
@@ -90,7 +103,13 @@ func (r *rewriter) pipe(stmt *syntax.Stmt, p place) {
 			inner.lists = true
 		}
 		r.statement(part, inner)
-		r.insertWords(to, w.after)
+		between := r.code[to:]
+		if sendsErrors := strings.HasPrefix(strings.TrimLeft(between, " \t"), "|&"); sendsErrors && w.after != "" {
+			r.insertWords(to, "2>&1"+w.after) // the group would also send the lines of set -x
+			r.edits = append(r.edits, edit{at: to + strings.Index(between, "&"), length: len("&")})
+		} else {
+			r.insertWords(to, w.after)
+		}
 	}
 }
 

@@ -20,6 +20,7 @@ var (
 		`kill -0|ps -p|nc -\w*z\w*|git diff\b.* --(?:quiet|exit-code)) `)
 	// stateQueries have further statuses for "no".
 	stateQueries = lazyregexp.New(`^(?:systemctl (?:-\S+ )*is-\w+|mountpoint) `)
+	search       = lazyregexp.New(`^(?:z?[ef]?grep|rg) `)
 	// quietSearch stops reading at the first match.
 	quietSearch = lazyregexp.New(`^(?:z?[ef]?grep|rg) (?:.* )?(?:-[a-dg-zA-Z]*q[a-zA-Z]*|--quiet|--silent) `)
 	// counting prints its answer, even if that is "no".
@@ -67,6 +68,15 @@ func answersOf(stmt *syntax.Stmt) string {
 	return ""
 }
 
+// isFilter reports whether a statement ends with a search whose output goes to a file.
+func isFilter(stmt *syntax.Stmt) bool {
+	parts := pipeParts(stmt)
+	return !stmt.Negated && search().MatchString(commandLine(stmt)) && !quietSearch().MatchString(commandLine(stmt)) &&
+		slices.ContainsFunc(parts[len(parts)-1].Redirs, func(r *syntax.Redirect) bool {
+			return (r.Op == syntax.RdrOut || r.Op == syntax.AppOut) && r.N == nil && r.Word.Lit() != "/dev/null"
+		})
+}
+
 func isPipe(stmt *syntax.Stmt) bool {
 	chain, ok := stmt.Cmd.(*syntax.BinaryCmd)
 	return ok && (chain.Op == syntax.Pipe || chain.Op == syntax.PipeAll)
@@ -107,6 +117,8 @@ func firstCommand(stmt *syntax.Stmt) syntax.Node {
 	case *syntax.BinaryCmd:
 		return firstCommand(cmd.X)
 	case *syntax.Block:
+		return firstCommand(cmd.Stmts[0])
+	case *syntax.Subshell:
 		return firstCommand(cmd.Stmts[0])
 	case *syntax.IfClause:
 		return firstCommand(cmd.Cond[0])

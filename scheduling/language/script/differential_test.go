@@ -140,8 +140,8 @@ func (c *comparison) checkUntested(number int, got trace) {
 		c.t.Errorf("the script has succeeded although untested site %d has failed: %+v", number, got)
 		return
 	}
-	// bash miscounts the lines of a long substitution in its own messages.
-	isCounted := failed.kind != 'E' || !strings.Contains(c.code.String(), "$(\n")
+	// In its own messages, bash miscounts the lines of a long substitution and of nested counting loops.
+	isCounted := failed.kind != 'E' || !strings.Contains(c.code.String(), "$(\n") && strings.Count(c.code.String(), "for ((") < 2
 	if named := namedLine.FindStringSubmatch(got.stderr); named == nil || isCounted && !c.isSameCommand(named[1], failed.line) {
 		c.t.Errorf("the error of site %d does not name line %d: %+v", number, failed.line, got)
 	}

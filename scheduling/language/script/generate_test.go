@@ -96,6 +96,7 @@ var substitutionForms = []form{
 var processForms = []form{
 	"while read -r line; do\n@B1\ndone < <(lines @U2 2)",
 	"mapfile -t list < <(lines @U1 2); echo ${#list[@]}",
+	"lines @U1 1 | while read -r line; do mapfile -t list < <(lines @U2 2); step @U2; done",
 	"read -r first < <(lines @U1 40000); echo $first",
 	"copyfile @U1 <(lines @U2 2; step @U2)",
 	"copy @U1 < <(lines @U2 3 | grep x | sort)",
@@ -105,7 +106,7 @@ var processForms = []form{
 	"for i in 1 2; do { step @U1 $i; } & done; wait",
 	"step @U1 & a=$!; step @U2 & wait $a $!",
 	"step @T1 & if wait $!; then step @S; else step @F; fi; wait",
-	"sleep 60 >/dev/null & kill -PIPE $!; step @U; wait",
+	"sh -c ': > up@I; exec sleep 60' >/dev/null & until [ -e up@I ]; do :; done; rm up@I; kill -PIPE $!; step @U; wait",
 }
 
 var listForms = []form{
@@ -118,6 +119,7 @@ var listForms = []form{
 	"step @U . && cd \"$_\"",
 	"[ -e none ] || step @U && step @U",
 	"[ -e none ] && step @N; step @U",
+	"lines @U1 2 | grep 1 > out && step @U",
 	"step @T && step @S || step @F",
 	"step @T && step @S\nif [ $? != 0 ]; then step @F; fi",
 	"if step @T && step @T; then step @S; else step @F; fi",
@@ -128,6 +130,8 @@ var listForms = []form{
 	"case a in a)\n@B\n;; esac",
 	"n=0; ((n++)); let m=n-1; step @U $n $m",
 	"for m in 7 8; do\n  step @E; echo $(( ${@V+0}8 + m ))\n  step @U\ndone",
+	"step @E; n@I=${@V+0}8; for ((k@I = 6; k@I < n@I; k@I++)); do\n@B\ndone",
+	"for ((j = 0; j < $(lines @U 1) + 1; j++)); do step @U $j; done",
 	"step @E; while read -r line; do step @N; done < /dev/null${@V+/none}",
 	"step @E; { step @U; } > out${@V+/none}",
 	"shopt -s extglob\necho !(none)*(x) >/dev/null; step @U",

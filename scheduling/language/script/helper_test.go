@@ -2,11 +2,13 @@ package script
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -69,7 +71,10 @@ func runWith(t *testing.T, bash string, spec *model.JobSpec, values map[string]s
 		launch.Argv[0] = bash
 	}
 	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(t.Context(), launch.Argv[0], launch.Argv[1:]...)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, launch.Argv[0], launch.Argv[1:]...)
+	cmd.WaitDelay = 10 * time.Second
 	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &stdout, &stderr
 	cmd.Env = append(launch.Env, "PATH="+os.Getenv("PATH"), "ROTA_FILES_DIR="+dir)
 	for _, p := range spec.Params {

@@ -65,7 +65,7 @@ func prepare(shell, code string) (prepared, error) {
 		return prepared{}, err
 	}
 	rewritten = fmt.Sprintf(prelude, strings.TrimPrefix(shell, "bash ")) + rewritten
-	p := prepared{rewritten, theLibrary().neededBy(rewritten)}
+	p := prepared{rewritten, theLibrary().define(theLibrary().neededBy(rewritten))}
 	if len(rewritten) <= maxRecent {
 		recent.Add(key, p)
 	}
@@ -89,6 +89,9 @@ func rewrite(code string) (string, error) {
 		return code, nil
 	}
 	r := newRewriter(code, file)
+	if r.kills && r.hasBackground {
+		r.insert(0, "_rota_kills=1; ")
+	}
 	r.script(file.Stmts)
 	return insertAll(code, r.edits), nil
 }

@@ -3,6 +3,7 @@ package script
 import (
 	_ "embed"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -17,7 +18,6 @@ var (
 // A library holds the bash functions that rewritten scripts call. bash would need two milliseconds to parse all of them.
 type library struct {
 	all         string
-	names       []string
 	definitions map[string]string
 	// uses maps a function to the names with the prefix that it contains.
 	uses map[string][]string
@@ -28,24 +28,29 @@ var theLibrary = sync.OnceValue(func() *library {
 	function, indentation := regexp.MustCompile(`(?m)^(_rota_\w+)\(\) \{(?:.*\}|(?s:\n.*?)\n\})\n`), regexp.MustCompile(`(?m)^ +`)
 	for _, found := range function.FindAllStringSubmatch(runtimeSource+backgroundSource, -1) {
 		name, definition := found[1], indentation.ReplaceAllString(found[0], "")
-		l.all, l.names = l.all+definition, append(l.names, name)
+		l.all += definition
 		l.definitions[name], l.uses[name] = definition, prefixedNames(definition)
 	}
 	return l
 })
 
-// neededBy returns the definitions of the functions that a script names, directly or through other functions.
-func (l *library) neededBy(code string) string {
-	var needed strings.Builder
-	seen := map[string]bool{}
+// neededBy returns the functions that a script names, directly or through other functions.
+func (l *library) neededBy(code string) (needed []string) {
 	for names := prefixedNames(code); len(names) > 0; names = names[1:] {
-		if name := names[0]; !seen[name] {
-			seen[name] = true
-			needed.WriteString(l.definitions[name])
-			names = append(names, l.uses[name]...)
+		if name := names[0]; l.definitions[name] != "" && !slices.Contains(needed, name) {
+			needed, names = append(needed, name), append(names, l.uses[name]...)
 		}
 	}
-	return needed.String()
+	return needed
+}
+
+// define returns the definitions of some functions.
+func (l *library) define(names []string) string {
+	var text strings.Builder
+	for _, name := range names {
+		text.WriteString(l.definitions[name])
+	}
+	return text.String()
 }
 
 // prefixedNames returns the names in a text that begin with _rota_.

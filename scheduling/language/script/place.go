@@ -30,9 +30,13 @@ type place struct {
 	// numbered is true where LINENO is wrong, which is inside a substitution whose command spans several lines.
 	numbered bool
 	// isWithinTest is true inside a substitution of a tested command.
-	isWithinTest, inFunction bool
+	isWithinTest, inFunction, inLoop bool
 	// relaxes is true in a substitution in the redirection of a tested condition, where bash would apply -e.
 	relaxes bool
+	// isGrouped is true if the statement needs braces around it, and isFilter if its statuses are checked after it.
+	isGrouped, isFilter bool
+	// isTimed is true after "time", which prints to the redirections of a subshell.
+	isTimed bool
 	// depth counts the enclosing substitutions.
 	depth int
 }
@@ -51,6 +55,12 @@ func (p place) as(t scrutiny) place {
 	return p
 }
 
+// repeated returns the place of the body of a loop. What follows the loop sees only the status of its last round.
+func (p place) repeated() place {
+	p.next, p.inLoop = nil, true
+	return p
+}
+
 // before returns the place of a condition after which the first statement of any of the lists may run.
 func (p place) before(lists ...[]*syntax.Stmt) place {
 	p.next = slices.Clip(p.next)
@@ -65,7 +75,7 @@ func (r *rewriter) isRead(p place, names ...string) bool {
 	return r.readsStatus && slices.ContainsFunc(p.next, func(stmt *syntax.Stmt) bool {
 		first := firstCommand(stmt)
 		if simple, ok := first.(*syntax.Stmt); ok && len(Words(simple.Cmd)) > 0 {
-			if body := r.functions[Words(simple.Cmd)[0]]; body != nil && readsVariable(firstCommand(body), names...) {
+			if f := r.functions[Words(simple.Cmd)[0]]; f != nil && slices.ContainsFunc(names, func(name string) bool { return f.reads[name] }) {
 				return true
 			}
 		}
@@ -73,14 +83,19 @@ func (r *rewriter) isRead(p place, names ...string) bool {
 	})
 }
 
-func readsVariable(root syntax.Node, names ...string) bool {
-	for node := range syntax.Preorder(root) {
-		if lit, ok := node.(*syntax.Lit); ok && slices.Contains(names, "PIPESTATUS") && lit.Value == "PIPESTATUS" {
-			return true // arithmetic needs no $
+// readsVariable reports whether a node reads one of some variables before it has run any command.
+func readsVariable(root syntax.Node, names ...string) (found bool) {
+	syntax.Walk(root, func(node syntax.Node) bool {
+		switch node := node.(type) {
+		case *syntax.CmdSubst:
+			found = found || len(node.Stmts) > 0 && readsVariable(firstCommand(node.Stmts[0]), names...)
+			return false
+		case *syntax.Lit: // arithmetic needs no $
+			found = found || node.Value == "PIPESTATUS" && slices.Contains(names, node.Value)
+		case *syntax.ParamExp:
+			found = found || node.Param != nil && slices.Contains(names, node.Param.Value)
 		}
-		if p, ok := node.(*syntax.ParamExp); ok && p.Param != nil && slices.Contains(names, p.Param.Value) {
-			return true
-		}
-	}
-	return false
+		return !found
+	})
+	return found
 }

@@ -13,14 +13,15 @@ import (
 // A rewriter inserts calls of the functions of runtime.bash into a script for the default shell. It never removes text
 // or adds a line, so bash reports the author's line numbers. docs/design/scripts.md describes each insertion.
 type rewriter struct {
-	code  string
-	edits []edit
-	// functions holds the bodies of the script's functions.
-	functions map[string]*syntax.Stmt
-	// ownPipefail is the offset at which the script first turns on pipefail itself, or the length of the script.
+	code      string
+	edits     []edit
+	functions map[string]*function
+	// ownPipefail is the offset at which the script first sets pipefail itself, or the length of the script.
 	ownPipefail int
 	// hasBackground is true if the script uses &, and kills if it may signal a process.
 	hasBackground, kills bool
+	// exportsAll is true if the script has "set -a", which also exports functions.
+	exportsAll bool
 	// readsStatus is false if the script certainly reads neither $? nor PIPESTATUS.
 	readsStatus bool
 }
@@ -34,18 +35,23 @@ func changesSyntax(stmt string) bool {
 }
 
 func newRewriter(code string, file *syntax.File) *rewriter {
-	r := &rewriter{code: code, functions: map[string]*syntax.Stmt{}, ownPipefail: len(code), kills: strings.Contains(code, "kill")}
+	r := &rewriter{code: code, functions: map[string]*function{}, ownPipefail: len(code)}
 	r.readsStatus = strings.Contains(code, "$?") || strings.Contains(code, "${?") || strings.Contains(code, "PIPESTATUS")
-	hasPipefail := strings.Contains(code, "pipefail")
 	for node := range syntax.Preorder(file) {
 		switch node := node.(type) {
 		case *syntax.FuncDecl:
-			if node.Name != nil {
-				r.functions[node.Name.Value] = node.Body
-			}
+			r.declare(node)
+		case *syntax.DeclClause:
+			r.notePrinted(node)
+		case *syntax.Lit:
+			r.kills = r.kills || isKill(node.Value)
+		case *syntax.SglQuoted:
+			r.kills = r.kills || isKill(node.Value)
 		case *syntax.Stmt:
 			r.hasBackground = r.hasBackground || node.Background
-			if hasPipefail && setsPipefail().MatchString(commandLine(node)) {
+			line := commandLine(node)
+			r.exportsAll = r.exportsAll || strings.HasPrefix(line, "set ") && setsAllExport().MatchString(line)
+			if strings.HasPrefix(line, "set ") && strings.Contains(line, "o pipefail ") {
 				r.ownPipefail = min(r.ownPipefail, start(node))
 			}
 		}
@@ -53,7 +59,14 @@ func newRewriter(code string, file *syntax.File) *rewriter {
 	return r
 }
 
-var setsPipefail = lazyregexp.New(`^set (?:.* )?-\w*o pipefail `)
+var (
+	setsAllExport = lazyregexp.New(` -\w*a|allexport`)
+	killCommand   = lazyregexp.New(`(?:^|[\s;&|/])(?:p?kill|killall)(?:\s|$)`)
+)
+
+func isKill(text string) bool {
+	return strings.Contains(text, "kill") && killCommand().MatchString(text)
+}
 
 // script rewrites the statements of a whole script. It puts them into groups: after an error in an expansion, bash
 // abandons the current group and ignores -e, which the beginning of the next one notices.
@@ -179,6 +192,7 @@ func isDisown(stmt *syntax.Stmt) bool { return strings.HasPrefix(commandLine(stm
 
 // command rewrites the inside of a statement.
 func (r *rewriter) command(stmt *syntax.Stmt, p place) {
+	p.isGrouped, p.isTimed = false, false
 	body := p
 	if p.scrutiny == tested {
 		body.scrutiny = ignored
@@ -189,6 +203,8 @@ func (r *rewriter) command(stmt *syntax.Stmt, p place) {
 	case *syntax.Block:
 		r.list(cmd.Stmts, body)
 	case *syntax.Subshell:
+		// A subshell replaces itself with its only command, and the error would then name the line of the parenthesis.
+		body.isGrouped = len(cmd.Stmts) == 1 && !stmt.Background && cmd.Lparen.Line() != cmd.Rparen.Line()
 		r.list(cmd.Stmts, body)
 	case *syntax.IfClause:
 		for branch := cmd; branch != nil; branch = branch.Else {
@@ -197,17 +213,18 @@ func (r *rewriter) command(stmt *syntax.Stmt, p place) {
 		}
 	case *syntax.WhileClause:
 		r.list(cmd.Cond, body.before(cmd.Do))
-		r.list(cmd.Do, body)
+		r.list(cmd.Do, body.repeated())
 	case *syntax.ForClause:
-		r.list(cmd.Do, body)
+		r.list(cmd.Do, body.repeated())
 	case *syntax.CaseClause:
 		for _, item := range cmd.Items {
 			r.list(item.Stmts, body)
 		}
 	case *syntax.FuncDecl:
-		r.statement(cmd.Body, place{returns: true, inFunction: true, numbered: p.numbered, depth: p.depth})
+		r.function(cmd, p)
 	case *syntax.TimeClause, *syntax.CoprocClause:
 		if inner := innerStatement(cmd); inner != nil {
+			p.isTimed = true
 			r.statement(inner, p)
 		}
 	}
@@ -226,7 +243,7 @@ func firstStatements(branch *syntax.IfClause) []*syntax.Stmt {
 // builtin corrects the commands of bash itself.
 func (r *rewriter) builtin(stmt *syntax.Stmt, p place) {
 	// An assignment such as ((n++)) has status 1 if its value is 0, although nothing has failed.
-	isUnused := p.scrutiny == untested && !p.returns && !r.isRead(p, "?")
+	isUnused := p.scrutiny == untested && (!p.returns || p.inLoop) && !r.isRead(p, "?")
 	switch cmd := stmt.Cmd.(type) {
 	case *syntax.ArithmCmd:
 		if isUnused && cmd.X != nil && assigns().MatchString(r.code[start(cmd.X):end(cmd.X)]) {
@@ -237,17 +254,23 @@ func (r *rewriter) builtin(stmt *syntax.Stmt, p place) {
 			r.insert(end(cmd), " 1")
 		}
 	case *syntax.DeclClause:
-		if copiesFunctions().MatchString(r.code[start(cmd):end(cmd)]) { // the other shell needs the functions that they call
-			r.insert(end(cmd), " "+strings.Join(theLibrary().names, " "))
-		}
+		r.export(cmd)
+	}
+	if head := r.countingLoop(stmt, p); head != nil { // the mark stays unless the condition has been evaluated
+		r.insert(start(head.Init), "_rota_opening=BASHPID,")
+		r.insert(start(head.Cond), "(")
+		r.insert(end(head.Cond), ")?(_rota_opening=0,1):(_rota_opening=0)")
+		r.insert(start(head.Post), "_rota_opening=BASHPID,")
 	}
 	if r.opensFiles(stmt, p) {
-		r.insert(start(stmt.Redirs[0]), fmt.Sprintf(" 2>&$((_rota_opened=0,LINENO=%d,2)) ", stmt.Redirs[0].Pos().Line()))
-		r.insert(end(stmt.Redirs[len(stmt.Redirs)-1].Word), " 2>&$((_rota_opened=1,2))")
+		r.insert(start(stmt.Redirs[0]), fmt.Sprintf(" 2>&$((_rota_opening=BASHPID,LINENO=%d,2)) ", stmt.Redirs[0].Pos().Line()))
+		r.insert(end(stmt.Redirs[len(stmt.Redirs)-1].Word), " 2>&$((_rota_opening=0,2))")
+	}
+	for _, redirect := range stmt.Redirs {
+		if r.code[start(redirect):end(redirect.Word)] == "2>&-" { // rota's functions need a standard error that they can copy
+			r.edits = append(r.edits, edit{start(redirect), len("2>&-"), "2>/dev/null"})
+		}
 	}
 }
 
-var (
-	assigns         = lazyregexp.New(`^["' ]*(?:\+\+|--|[\w$]+(?:\[.*\])?\s*(?:\+\+[\s"']*$|--[\s"']*$|[-+*/%|&^]?=[^=]))`)
-	copiesFunctions = lazyregexp.New(`^\w+(?:\s+-\w+)*\s+-\w*f\w*(?:\s+-\w+)*\s+[^-\s]`)
-)
+var assigns = lazyregexp.New(`^["' ]*(?:\+\+|--|[\w$]+(?:\[.*\])?\s*(?:\+\+[\s"']*$|--[\s"']*$|[-+*/%|&^]?=[^=]))`)

@@ -16,7 +16,7 @@ import (
 func checkStatements(task *model.Task) error {
 	text, interpreter := task.Script()
 	isDefault := task.RunsDefaultShell()
-	mayFail := strings.ContainsAny(text, "&<") || strings.Contains(text, "flock") || isDefault && (strings.ContainsAny(text, "|(`") || strings.Contains(text, "${0"))
+	mayFail := strings.ContainsAny(text, "&<") || strings.Contains(text, "flock") || isDefault && (strings.ContainsAny(text, "|(`") || strings.Contains(text, "${0") || strings.Contains(text, "$0"))
 	if !mayFail || !model.IsShell(interpreter[0]) {
 		return nil
 	}
@@ -39,6 +39,12 @@ func checkStatements(task *model.Task) error {
 		case !isDefault:
 		case usesScriptDirectory(node):
 			problem = "looks for the directory of the script, but $0 is the path of bash: set dir, or write the full path"
+		case comparesOwnPath(node):
+			problem = "tests whether the script is sourced, but BASH_SOURCE is not set because it is no file: remove that test"
+		case namesLock(code, node):
+			problem = "names a lock after $0, which is bash in every job: write a fixed name, or set overlap instead"
+		case nestsBackquotes(node):
+			problem = "has backquotes inside backquotes, in which rota cannot see a failure: write $(…) instead"
 		case outlivesStatement(node):
 			problem = "would hide a failure in <(…), because the script reads it later: write the output to a file first, or end that command with || true"
 		}
@@ -80,10 +86,24 @@ func usesScriptDirectory(node syntax.Node) bool {
 	return false
 }
 
+// comparesOwnPath reports whether a node is a test such as [[ ${BASH_SOURCE[0]} == "$0" ]].
+func comparesOwnPath(node syntax.Node) bool {
+	stmt, ok := node.(*syntax.Stmt)
+	return ok && !isPipe(stmt) && outputTest().MatchString(commandLine(stmt)) && readsVariable(stmt, "BASH_SOURCE")
+}
+
+var lockName = lazyregexp.New(`\.(?:lock|lck|pid)\b`)
+
+// namesLock reports whether a node is a word such as /run/$(basename $0).lock.
+func namesLock(code string, node syntax.Node) bool {
+	word, ok := node.(*syntax.Word)
+	return ok && len(word.Parts) > 0 && word.Lit() == "" && end(word)-start(word) < 256 && lockName().MatchString(code[start(word):end(word)]) && readsVariable(word, "0")
+}
+
 // outlivesStatement reports whether a node is a statement such as "exec 3< <(list)", after which nothing can await the list.
 func outlivesStatement(node syntax.Node) bool {
 	stmt, ok := node.(*syntax.Stmt)
-	return ok && len(stmt.Redirs) > 0 && commandLine(stmt) == "exec " && slices.ContainsFunc(processSubstitutions(stmt), func(process *syntax.ProcSubst) bool {
+	return ok && strings.HasPrefix(commandLine(stmt), "exec ") && slices.ContainsFunc(processSubstitutions(stmt), func(process *syntax.ProcSubst) bool {
 		return process.Op == syntax.CmdIn && !ignoring().MatchString(commandLine(lastCommand(process.Stmts[len(process.Stmts)-1])))
 	})
 }

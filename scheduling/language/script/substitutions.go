@@ -11,7 +11,7 @@ import (
 )
 
 // guard follows a command substitution. It expands to nothing, or stops the shell before the command starts.
-const guard = `${_rota_on[!(_rota_failed=$?)]+${_rota_on[0$({ _rota_load probe %s; } 2>/dev/null)]+` +
+const guard = `${_rota_on[!(_rota_failed=$?)]+${_rota_on[0%s]+` +
 	`${_rota?line %d of the script failed with status $_rota_failed: a command in a substitution$_rota_advice}}}`
 
 // expansions rewrites the substitutions in the words of a statement.
@@ -65,14 +65,38 @@ func (r *rewriter) substitution(sub *syntax.CmdSubst, stmt *syntax.Stmt, p, inne
 	default:
 		context = "untested"
 	}
-	if sub.Backquotes {
+	switch {
+	case nestsBackquotes(sub): // only a stored job has them, and the offsets inside are unreliable
+	case sub.Backquotes:
 		r.list(sub.Stmts, inner)
-	} else {
+	default:
 		r.inParentheses(sub, sub.Stmts, inner)
 	}
-	if context != "" {
-		r.insert(end(sub), fmt.Sprintf(guard, context, sub.Pos().Line()))
+	probe := "$(_rota_load probe " + context + " 2>/dev/null)"
+	if head := headOf(stmt); head != nil && start(sub) < end(head) {
+		probe = "" // bash 4.4 cannot parse it there
 	}
+	if context != "" {
+		r.insert(end(sub), fmt.Sprintf(guard, probe, sub.Pos().Line()))
+	}
+}
+
+// nestsBackquotes reports whether a node is a substitution in backquotes that contains another.
+func nestsBackquotes(node syntax.Node) bool {
+	if !hasBackquotes(node) {
+		return false
+	}
+	for inner := range syntax.Preorder(node) {
+		if inner != node && hasBackquotes(inner) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasBackquotes(node syntax.Node) bool {
+	sub, ok := node.(*syntax.CmdSubst)
+	return ok && sub.Backquotes
 }
 
 // process rewrites a process substitution. One that is awaited runs in a further subshell, whose status it sends.
@@ -81,9 +105,9 @@ func (r *rewriter) process(process *syntax.ProcSubst, inner place, isAwaited boo
 		r.inParentheses(process, process.Stmts, inner.as(ignored))
 		return
 	}
-	r.insert(start(process)+len("<("), call("sending", process.Pos().Line())+"; ( ")
+	r.insert(start(process)+len("<("), call("sending")+"; ( "+call("inside")+"; ")
 	r.inParentheses(process, process.Stmts, inner)
-	r.insert(end(process)-len(")"), " ) ")
+	r.insert(end(process)-len(")"), " ); "+call("sent", process.Pos().Line()))
 }
 
 // inParentheses rewrites the statements of a substitution. bash 5.2 parses and prints them again, and then loses the first

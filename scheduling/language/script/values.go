@@ -8,6 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -136,7 +137,7 @@ func inDecimal(code string, numbers map[string]string, hasBases bool) (string, e
 		case value == "", isIndex(u.ancestor(1)) && strings.Contains(code, " -A"): // the index of an associative array is text
 		case u.isArithmetic() && isDigits && hasBases && !isBare && value[0] == '0':
 			edits = append(edits, edit{at: start(word), text: "10#"})
-		case u.isArithmetic(), strings.ContainsAny(value, ".eE") && !isBare && isComparison(u.ancestor(1)):
+		case u.isArithmetic(), !isBare && misreads(code, u.ancestor(1), value):
 			err = fmt.Errorf("line %d of the script calculates with a value that the shell does not read as a decimal integer: "+
 				"pass it without a fraction or leading zeros, or write 10#$NAME to allow those zeros", word.Pos().Line())
 		}
@@ -168,9 +169,18 @@ func variableIn(word *syntax.Word) string {
 	return p.Param.Value
 }
 
-// isComparison reports whether a node is a command such as [ A -gt B ].
-func isComparison(node syntax.Node) bool {
+var integerFormat = lazyregexp.New(`%[-+ 0-9']*[di]`)
+
+// misreads reports whether a node is a command that needs an integer, and would not read a value as one. The command test reads
+// leading zeros as decimal, and printf as octal.
+func misreads(code string, node syntax.Node, value string) bool {
 	words := Words(node)
-	return len(words) > 0 && (words[0] == "[" || words[0] == "test") &&
-		slices.ContainsFunc(numericTests, func(op syntax.BinTestOperator) bool { return slices.Contains(words, op.String()) })
+	switch {
+	case len(words) == 0:
+		return false
+	case words[0] == "printf":
+		return integerFormat().MatchString(code[start(node):end(node)])
+	}
+	compares := slices.ContainsFunc(numericTests, func(op syntax.BinTestOperator) bool { return slices.Contains(words, op.String()) })
+	return (words[0] == "[" || words[0] == "test") && compares && strings.ContainsAny(value, ".eE")
 }

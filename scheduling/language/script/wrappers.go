@@ -13,8 +13,8 @@ import (
 // A wrapper is the text that a rewriter inserts before and after a statement.
 type wrapper struct{ before, after string }
 
-// setsErrorTrap matches the commandLine of a command that may set -E or an ERR trap. An empty word is not a literal.
-var setsErrorTrap = lazyregexp.New(`^(?:source |\. |set (?:.* )?(?:[-+]\w*E|errtrace)|trap \S* (?:.* )?(?i:err)? )`)
+// setsTrap matches the commandLine of a command that may set -E, or a trap for ERR or EXIT. An empty word is not a literal.
+var setsTrap = lazyregexp.New(`^(?:source |\. |set (?:.* )?(?:[-+]\w*E|errtrace)|trap (?:[^- ]\S*|-|--)? (?:.* )?(?i:err|exit|0)? )`)
 
 // wrappersOf returns the wrappers of a statement, beginning with the outermost. Most of them are empty.
 func (r *rewriter) wrappersOf(stmt *syntax.Stmt, p place) []wrapper {
@@ -24,6 +24,8 @@ func (r *rewriter) wrappersOf(stmt *syntax.Stmt, p place) []wrapper {
 	}
 	if p.numbered && (isSimple(stmt) || commandLine(stmt) != "" || isPipe(stmt)) {
 		numbering = wrapper{"{ " + call("at", stmt.Pos().Line()) + ";", "; }"}
+	} else if p.isGrouped && !stmt.Background {
+		numbering = wrapper{"{", "; }"}
 	}
 	return []wrapper{relaxing, numbering, r.answering(stmt, p), r.settling(stmt, p), r.innermost(stmt, p)}
 }
@@ -35,20 +37,33 @@ func (r *rewriter) answering(stmt *syntax.Stmt, p place) wrapper {
 	case p.answers && r.isRead(p, "?"):
 		return wrapper{"{", "&& " + call("keep") + "; }"}
 	case r.isAnswer(stmt, p):
-		return wrapper{"{", "|| " + call("answer", line, answersOf(stmt)) + " || _rota_raise; }"}
+		return wrapper{"{", "|| " + call("answer", line, answersOf(stmt), r.inputOf(stmt)) + " || _rota_raise; }"}
 	case p.lists && len(p.next) == 0 && len(operands(stmt, syntax.AndStmt)) > 1:
-		return wrapper{"{", "; " + call("answer", line, anyAnswer) + "; }"}
+		return wrapper{"{", "; " + call("answer", line, anyAnswer, "/") + "; }"}
 	}
 	return wrapper{}
 }
 
-// settling returns the wrapper that makes a statement fail with its redirections and process substitutions.
+// inputOf returns the file from which a statement reads with <, or "/" if there is none that can be named a second time.
+func (r *rewriter) inputOf(stmt *syntax.Stmt) string {
+	for _, redirect := range stmt.Redirs {
+		if file := r.code[start(redirect.Word):end(redirect.Word)]; redirect.Op == syntax.RdrIn && !strings.ContainsAny(file, "(`\n") {
+			return file
+		}
+	}
+	return "/"
+}
+
+// raiseHidden fails with the status that the previous call has found, and otherwise passes $? on without stopping the script.
+var raiseHidden = "{ " + call("is_hidden") + " && _rota_raise; }"
+
+// settling returns the wrapper that makes a statement fail with its redirections, its loop head and its process substitutions.
 func (r *rewriter) settling(stmt *syntax.Stmt, p place) wrapper {
 	count := len(r.awaited(stmt, p))
-	if count == 0 && !r.opensFiles(stmt, p) {
+	if count == 0 && !r.opensFiles(stmt, p) && r.countingLoop(stmt, p) == nil {
 		return wrapper{}
 	}
-	after := fmt.Sprintf("; %s || { %s && _rota_raise; }; }", reporting(call("settle", stmt.Pos().Line(), count)), call("is_hidden"))
+	after := "; " + reporting(call("settle", stmt.Pos().Line(), count)) + " || " + raiseHidden + "; }"
 	if count > 0 {
 		after += " 217<> <(:)" // a pipe on which the substitutions send their statuses
 	}
@@ -57,23 +72,22 @@ func (r *rewriter) settling(stmt *syntax.Stmt, p place) wrapper {
 
 // innermost returns the wrapper of a pipe, a subshell, or a command that may set a trap.
 func (r *rewriter) innermost(stmt *syntax.Stmt, p place) wrapper {
-	command := commandLine(stmt)
 	switch cmd := stmt.Cmd.(type) {
 	case *syntax.BinaryCmd:
 		reader := "any"
-		if quietSearch().MatchString(command) {
+		if r.endsQuietly(stmt, p) {
 			reader = "quiet"
 		}
 		if isPipe(stmt) && r.forgives(stmt, p) {
 			return wrapper{"{ " + call("before", reader, cmd.Y.Pos().Line()) + ";", "; " + call("piped") + "; }"}
 		}
 	case *syntax.Subshell:
-		if p.scrutiny == untested && !stmt.Background { // bash before 5.1 does not know its line
-			return wrapper{"{", fmt.Sprintf("; } 2>&$((LINENO=%d,2))", stmt.Pos().Line())}
+		if p.scrutiny == untested && !stmt.Background && !p.isTimed { // bash before 5.1 does not know its line
+			return wrapper{"{ {", fmt.Sprintf("; } 2>&$((LINENO=%d,2)); }", stmt.Pos().Line())}
 		}
 	case *syntax.CallExpr:
-		if setsErrorTrap().MatchString(command) || r.hasBackground && strings.HasPrefix(command, "trap ") {
-			return wrapper{"{ " + call("yield") + ";", "; " + call("adopt", `"$?" "$(trap -p ERR)"`) + "; }"}
+		if setsTrap().MatchString(commandLine(stmt)) {
+			return wrapper{"{ " + call("yield") + ";", "; " + call("adopt", `"$?" "$(trap -p ERR EXIT)"`, stmt.Pos().Line()) + "; }"}
 		}
 	}
 	return wrapper{}
@@ -96,11 +110,16 @@ func (r *rewriter) canFollow(stmt *syntax.Stmt, p place) bool {
 	return !r.isRead(p, "PIPESTATUS") && (!stmt.Background || !r.kills)
 }
 
-// forgives reports whether a pipe may forgive writers whose reader stops early. A script that turns on pipefail itself
+// forgives reports whether a pipe may forgive writers whose reader stops early. A script that sets pipefail itself
 // gets the behavior of bash.
 func (r *rewriter) forgives(stmt *syntax.Stmt, p place) bool {
 	hasOwnPipefail := r.ownPipefail < start(stmt) || p.inFunction && r.ownPipefail < len(r.code)
-	return !hasOwnPipefail && r.canFollow(stmt, p)
+	return !hasOwnPipefail && !p.isFilter && r.canFollow(stmt, p)
+}
+
+// endsQuietly reports whether the success of a pipe's last command means that grep -q has matched.
+func (r *rewriter) endsQuietly(stmt *syntax.Stmt, p place) bool {
+	return quietSearch().MatchString(commandLine(stmt)) && !r.isAnswer(stmt.Cmd.(*syntax.BinaryCmd).Y, p)
 }
 
 // opensFiles reports whether a statement is a compound command with a redirection. If that fails, bash before 5.1 ignores -e.
@@ -110,6 +129,21 @@ func (r *rewriter) opensFiles(stmt *syntax.Stmt, p place) bool {
 		return len(stmt.Redirs) > 0 && p.scrutiny == untested && r.canFollow(stmt, p)
 	}
 	return false
+}
+
+// countingLoop returns the head of a statement such as "for ((i = 0; i < n; i++))", or nil. bash ignores -e after an error in it.
+func (r *rewriter) countingLoop(stmt *syntax.Stmt, p place) *syntax.CStyleLoop {
+	if head := headOf(stmt); head != nil && head.Init != nil && head.Cond != nil && head.Post != nil && p.scrutiny == untested && r.canFollow(stmt, p) {
+		return head
+	}
+	return nil
+}
+
+func headOf(stmt *syntax.Stmt) (head *syntax.CStyleLoop) {
+	if loop, ok := stmt.Cmd.(*syntax.ForClause); ok {
+		head, _ = loop.Loop.(*syntax.CStyleLoop)
+	}
+	return head
 }
 
 // awaited returns the process substitutions whose status a statement waits for.

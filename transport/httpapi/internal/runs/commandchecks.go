@@ -25,6 +25,7 @@ var adviceForCommand = strings.NewReplacer(
 	`set it in env, use $ROTA_PARAM_NAME for a parameter, and`, "set it in the script, and",
 	`set command = "bash"`, "use bash",
 	`set dir, or `, "",
+	`, or set overlap instead`, "",
 	`set overlap = "forbid", or `, "",
 	`set dir instead of using`, "write the full path instead of",
 	`these shards`, "the nodes",

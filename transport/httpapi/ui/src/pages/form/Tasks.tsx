@@ -69,7 +69,7 @@ function HandlerFields({ task, change }: TaskProps) {
 }
 
 /** The values of shell that the server derives from the script, as in model.Task.DerivedShell. */
-const defaultShells = ["bash -euo pipefail", "bash -euo pipefail -O checkjobs", "#! line"];
+const defaultShells = ["bash -euo pipefail", "bash -euo pipefail -O checkjobs -O inherit_errexit", "#! line"];
 
 const shownShell = (shell = "") => (defaultShells.includes(shell) ? "" : shell);
 
