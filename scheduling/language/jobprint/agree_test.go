@@ -114,3 +114,16 @@ func TestOnlyJSONReproducesAStoredRetryWithoutAttempts(t *testing.T) {
 		t.Error("only JSON should reproduce the job")
 	}
 }
+
+// A job that was stored before background commands were checked must keep its shell when it is exported.
+func TestOnlyAShellThatDiffersFromTheDerivedOneIsPrinted(t *testing.T) {
+	for shell, isPrinted := range map[string]bool{model.DefaultShell: true, model.BackgroundShell: false} {
+		f, err := decode("a.json", fmt.Sprintf(`{"jobs": [{"name": "j", "tasks": [{"name": "t", "driver": "shell", "shell": %q, "command": "load & wait"}]}]}`, shell))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if text := f.HCL(); strings.Contains(text, "pipefail") != isPrinted || !Reproduces(text, f) {
+			t.Errorf("with %q:\n%s", shell, text)
+		}
+	}
+}
