@@ -9,8 +9,8 @@ _rota_own() { [[ ${_rota_owner-} == "$BASHPID" ]] || _rota_owner=$BASHPID _rota_
 # _rota_started LINE records the job that the script has just started.
 _rota_started() {
   [[ ${_rota_on-} ]] || return 0
-  declare -F kill >/dev/null || kill() { { _rota_kill "$@" && :; } 219>&2 2>/dev/null; }
-  declare -F wait >/dev/null || wait() { { _rota_wait "$@" && :; } 219>&2 2>/dev/null; }
+  declare -F kill >/dev/null || kill() { { _rota_kill "$@" && :; _rota_excuse 0; _rota_raise && :; } 219>&2 2>/dev/null; }
+  declare -F wait >/dev/null || wait() { { _rota_wait "$@" && :; _rota_excuse 128; _rota_raise && :; } 219>&2 2>/dev/null; }
   export -fn kill wait
   _rota_own
   _rota_jobs[$!]=$1
@@ -23,7 +23,7 @@ _rota_started() {
   fi
 }
 
-# _rota_kill forgets the jobs that it stops, because their status says nothing about their work.
+# _rota_kill is kill, with its status in _rota_hidden. It forgets the jobs that it stops, whose status says nothing about their work.
 _rota_kill() {
   local _rota_word _rota_words _rota_text
   _rota_own
@@ -43,9 +43,14 @@ _rota_kill() {
   done
   builtin kill "$@" 2>&$((LINENO = BASH_LINENO[1], 219))
   _rota_hidden=$?
-  # An EXIT trap stops what may still run, and must go on if nothing does.
-  [[ ${_rota_leaving-} != "$BASHPID" || $_rota_text == -0* ]] || _rota_hidden=0
-  return "$_rota_hidden"
+}
+
+# _rota_excuse STATUS forgives a higher status of kill or wait that would stop the EXIT trap. Such a trap stops whatever may
+# still run. The substitution prints its word only if the command is tested.
+_rota_excuse() {
+  if [[ ${_rota_leaving-} != "$BASHPID" ]] || ((_rota_hidden <= $1)); then return 0; fi
+  local _rota_tested=$(trap - ERR; false; builtin echo tested)
+  [[ $_rota_tested ]] || _rota_hidden=0
 }
 
 # _rota_await calls wait, and sets _rota_last. A trap that interrupts it runs with the script's standard error. In bash 4.4, no
@@ -67,7 +72,7 @@ _rota_collect() {
   ((_rota_seen[_rota_last]-- > 0 || _rota_failure)) || _rota_failure=$_rota_last _rota_cause="$_rota_line a command in the background"
 }
 
-# _rota_wait is wait, but it fails if any of the jobs has failed.
+# _rota_wait is wait, with its status in _rota_hidden. That is a failure if any of the jobs has failed.
 _rota_wait() {
   local _rota_job _rota_others _rota_last=0 _rota_failure=0 _rota_caller=${BASH_LINENO[1]}
   _rota_own
@@ -77,9 +82,9 @@ _rota_wait() {
     _rota_await "$@"
     ((_rota_last == 127 || _rota_seen[_rota_last]++))
   elif (($#)); then
-    for _rota_job; do _rota_collect "$_rota_job" || return "$_rota_last"; done
+    for _rota_job; do _rota_collect "$_rota_job" || { _rota_hidden=$_rota_last; return; }; done
   else
-    for _rota_job in "${!_rota_jobs[@]}"; do _rota_collect "$_rota_job" || return "$_rota_last"; done
+    for _rota_job in "${!_rota_jobs[@]}"; do _rota_collect "$_rota_job" || { _rota_hidden=$_rota_last; return; }; done
     # The other jobs are named too, because wait alone could block on a substitution such as exec > >(tee log).
     mapfile -t _rota_others <<<"$(jobs -rp)"
     [[ ! $_rota_others ]] || _rota_await "${_rota_others[@]}"
@@ -87,7 +92,6 @@ _rota_wait() {
   fi
   _rota_is_strict || _rota_failure=0
   _rota_hidden=$((_rota_failure ? _rota_failure : _rota_last))
-  return "$_rota_hidden"
 }
 
 # _rota_check_jobs sets _rota_failure if a job has failed, or still runs after half a second.

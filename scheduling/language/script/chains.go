@@ -31,12 +31,13 @@ func (r *rewriter) andList(parts []*syntax.Stmt, p place) {
 	isCondition := p.scrutiny != untested || jumps().MatchString(commandLine(lastCommand(last))) || r.isRead(p, "?", "PIPESTATUS")
 	opened := 0
 	for i, part := range parts[:len(parts)-1] {
-		if !isCondition && isFilter(part) {
+		filters := isFilter(part)
+		if !isCondition && filters && len(processSubstitutions(part)) == 0 {
 			r.filter(part, p.before(parts[i+1:]))
 			opened++
 			continue
 		}
-		if isCondition || r.isCondition(part) {
+		if isCondition || !filters && r.isCondition(part) {
 			r.statement(part, p.before(parts[i+1:]))
 			continue
 		}
@@ -60,7 +61,9 @@ func (r *rewriter) filter(stmt *syntax.Stmt, p place) {
 	p.isFilter = true
 	r.insertWords(from, "{")
 	r.statement(stmt, p)
-	r.insertWords(to, "|| "+call("filtered", stmt.Pos().Line())+" || "+raiseHidden+"; "+call("keep"))
+	parts := pipeParts(stmt)
+	input, output := r.fileOf(parts[len(parts)-1], syntax.RdrIn), r.fileOf(parts[len(parts)-1], syntax.RdrOut, syntax.AppOut)
+	r.insertWords(to, "|| "+call("filtered", stmt.Pos().Line(), input, output)+" || "+raiseHidden+"; "+call("keep"))
 }
 
 var variable = lazyregexp.New(`^"?\$\{?\w+(?:\?|:?-\w*)?\}?"?$`)
@@ -69,8 +72,8 @@ var variable = lazyregexp.New(`^"?\$\{?\w+(?:\?|:?-\w*)?\}?"?$`)
 func (r *rewriter) isCondition(stmt *syntax.Stmt) bool {
 	name, _, _ := strings.Cut(commandLine(stmt), " ")
 	if f := r.functions[name]; f != nil {
-		block, ok := f.body.Cmd.(*syntax.Block)
-		return ok && len(block.Stmts) == 1 && answersOf(lastCommand(f.body)) != ""
+		block, ok := f.decl.Body.Cmd.(*syntax.Block)
+		return ok && len(block.Stmts) == 1 && answersOf(lastCommand(f.decl.Body)) != ""
 	}
 	return answersOf(lastCommand(stmt)) != ""
 }

@@ -17,7 +17,7 @@ import (
 var (
 	// conditions answer "no" with status 1.
 	conditions = lazyregexp.New(`^(?:test|\[|z?[ef]?grep|rg|pgrep|pidof|command -[vV]|which|type|hash|cmp|diff|expr|ping|read|` +
-		`kill -0|ps -p|nc -\w*z\w*|git diff\b.* --(?:quiet|exit-code)) `)
+		`kill -0|ps -p|declare -[fF]|nc -\w*z\w*|git diff\b.* --(?:quiet|exit-code)) `)
 	// stateQueries have further statuses for "no".
 	stateQueries = lazyregexp.New(`^(?:systemctl (?:-\S+ )*is-\w+|mountpoint) `)
 	search       = lazyregexp.New(`^(?:z?[ef]?grep|rg) `)
@@ -33,15 +33,19 @@ var (
 )
 
 // commandLine returns the literal words of a simple command, each followed by a space. For a pipe, it describes the
-// last command. It returns "test " for [[…]] and ((…)), and "" for other statements.
+// last command. It returns "test " for [[…]] and ((…)), the keyword and first option of a declaration, and "" for other statements.
 func commandLine(stmt *syntax.Stmt) string {
 	last := stmt
 	if isPipe(stmt) {
 		last = stmt.Cmd.(*syntax.BinaryCmd).Y
 	}
-	switch last.Cmd.(type) {
+	switch cmd := last.Cmd.(type) {
 	case *syntax.TestClause, *syntax.ArithmCmd, *syntax.LetClause:
 		return "test "
+	case *syntax.DeclClause:
+		if len(cmd.Args) > 0 && cmd.Args[0].Value != nil && cmd.Args[0].Naked {
+			return cmd.Variant.Value + " " + cmd.Args[0].Value.Lit() + " "
+		}
 	}
 	words := Words(last.Cmd)
 	if len(words) > 1 && words[0] == "sudo" {

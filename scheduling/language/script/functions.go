@@ -6,16 +6,15 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // A function is one that a script defines.
 type function struct {
-	body *syntax.Stmt
+	decl *syntax.FuncDecl
 	// reads says whether the first command reads "?" and "PIPESTATUS".
 	reads map[string]bool
-	// isPrinted is true if the script passes the function's text on, as in ssh HOST "$(declare -f NAME); NAME". It is then not
-	// rewritten, because the other shell may not be bash.
-	isPrinted bool
 	// needs names the functions of rota that the rewritten body calls, separated by spaces.
 	needs string
 }
@@ -23,7 +22,7 @@ type function struct {
 func (r *rewriter) declare(decl *syntax.FuncDecl) {
 	if decl.Name != nil {
 		first := firstCommand(decl.Body)
-		r.functions[decl.Name.Value] = &function{body: decl.Body, reads: map[string]bool{"?": readsVariable(first, "?"), "PIPESTATUS": readsVariable(first, "PIPESTATUS")}}
+		r.functions[decl.Name.Value] = &function{decl: decl, reads: map[string]bool{"?": readsVariable(first, "?"), "PIPESTATUS": readsVariable(first, "PIPESTATUS")}}
 	}
 }
 
@@ -37,7 +36,7 @@ func (r *rewriter) functionsIn(decl *syntax.DeclClause) (named []*function, expo
 			options += text
 		case r.functions[text] != nil:
 			named = append(named, r.functions[text])
-		default:
+		case strings.ContainsAny(text, "$`\"'"):
 			isOpen = true
 		}
 	}
@@ -50,23 +49,36 @@ func (r *rewriter) functionsIn(decl *syntax.DeclClause) (named []*function, expo
 	return named, decl.Variant.Value == "export" || strings.Contains(options, "x")
 }
 
-func (r *rewriter) notePrinted(decl *syntax.DeclClause) {
+// prints reports whether a statement passes the text of the script's functions on, as in ssh HOST "$(declare -f NAME); NAME".
+func (r *rewriter) prints(stmt *syntax.Stmt, decl *syntax.DeclClause) bool {
 	named, exports := r.functionsIn(decl)
-	if rest := strings.TrimLeft(r.code[end(decl):], " &>"); exports || strings.HasPrefix(rest, "/dev/null") {
-		return
+	prints := len(named) > 0 && !exports && !slices.ContainsFunc(stmt.Redirs, func(redirect *syntax.Redirect) bool {
+		return redirect.Word.Lit() == "/dev/null" && (redirect.N == nil || redirect.N.Value == "1")
+	})
+	r.printsFunctions = r.printsFunctions || prints
+	return prints
+}
+
+// plainFunctions returns a one-line assignment of the commands that give the defined functions their original text. The
+// shell that receives them may not be bash.
+func (r *rewriter) plainFunctions() string {
+	var commands strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(r.functions)) {
+		decl := r.functions[name].decl
+		commands.WriteString("! declare -F " + name + " >/dev/null || " + r.code[start(decl):end(decl)] + "\n")
 	}
-	for _, f := range named {
-		f.isPrinted = true
-	}
+	return "_rota_plain=" + strings.ReplaceAll(input.ShellQuote(commands.String()), "\n", `'$'\n''`) + "; "
 }
 
 // function rewrites the declaration of a function.
 func (r *rewriter) function(decl *syntax.FuncDecl, p place) {
-	if decl.Name == nil || r.functions[decl.Name.Value].isPrinted {
+	if decl.Name == nil {
 		return
 	}
 	f, before := r.functions[decl.Name.Value], len(r.edits)
-	r.statement(decl.Body, place{returns: true, inFunction: true, numbered: p.numbered, depth: p.depth})
+	// Nothing reads the status of a function that only a trap calls.
+	isHandler := r.handlers[decl.Name.Value] > 0 && r.mentions[decl.Name.Value] == 1+r.handlers[decl.Name.Value]
+	r.statement(decl.Body, place{returns: !isHandler, lists: isHandler, inFunction: true, numbered: p.numbered, depth: p.depth})
 	var insertions strings.Builder
 	for _, e := range r.edits[before:] {
 		insertions.WriteString(e.text)

@@ -93,6 +93,9 @@ func rewrite(code string) (string, error) {
 		r.insert(0, "_rota_kills=1; ")
 	}
 	r.script(file.Stmts)
+	if r.printsFunctions {
+		return r.plainFunctions() + insertAll(code, r.edits), nil
+	}
 	return insertAll(code, r.edits), nil
 }
 

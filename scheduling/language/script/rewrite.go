@@ -21,7 +21,9 @@ type rewriter struct {
 	// hasBackground is true if the script uses &, and kills if it may signal a process.
 	hasBackground, kills bool
 	// exportsAll is true if the script has "set -a", which also exports functions.
-	exportsAll bool
+	exportsAll, printsFunctions bool
+	// mentions counts each literal word, and handlers its uses as the command of a trap.
+	mentions, handlers map[string]int
 	// readsStatus is false if the script certainly reads neither $? nor PIPESTATUS.
 	readsStatus bool
 }
@@ -35,21 +37,23 @@ func changesSyntax(stmt string) bool {
 }
 
 func newRewriter(code string, file *syntax.File) *rewriter {
-	r := &rewriter{code: code, functions: map[string]*function{}, ownPipefail: len(code)}
+	r := &rewriter{code: code, functions: map[string]*function{}, mentions: map[string]int{}, handlers: map[string]int{}, ownPipefail: len(code)}
 	r.readsStatus = strings.Contains(code, "$?") || strings.Contains(code, "${?") || strings.Contains(code, "PIPESTATUS")
 	for node := range syntax.Preorder(file) {
 		switch node := node.(type) {
 		case *syntax.FuncDecl:
 			r.declare(node)
-		case *syntax.DeclClause:
-			r.notePrinted(node)
 		case *syntax.Lit:
+			r.mentions[node.Value]++
 			r.kills = r.kills || isKill(node.Value)
 		case *syntax.SglQuoted:
 			r.kills = r.kills || isKill(node.Value)
 		case *syntax.Stmt:
 			r.hasBackground = r.hasBackground || node.Background
 			line := commandLine(node)
+			if words := Words(node.Cmd); len(words) > 2 && words[0] == "trap" {
+				r.handlers[words[1]]++
+			}
 			r.exportsAll = r.exportsAll || strings.HasPrefix(line, "set ") && setsAllExport().MatchString(line)
 			if strings.HasPrefix(line, "set ") && strings.Contains(line, "o pipefail ") {
 				r.ownPipefail = min(r.ownPipefail, start(node))

@@ -102,6 +102,17 @@ var rules = []launch{
 	{code: "set -a; has() { echo a | grep -q a; }; true & wait; bash -c 'has && echo yes; sh -c \"echo b\" & wait'", stdout: "yes\nb"},
 	{code: `f() { echo "$(echo a)" | cat; }; sh -c "$(declare -f f); f"`, stdout: "a"},
 	{code: "f() { echo \"$(false)\"; }; declare -f f >/dev/null; f", status: 1, stderr: stopped},
+	{code: `set -a; trap 'bash -c "exit 0; echo past"' EXIT`},
+	{code: "sleep 5 & p=$!; trap 'kill -PIPE $p; wait $p; while kill -s 0 $p; do :; done 2>/dev/null; kill $p 2>/dev/null || echo gone' EXIT", stdout: "gone"},
+	{code: "set -o posix; trap 'echo cleaned' EXIT; true & wait", stdout: "cleaned"},
+	{code: "trap 'set +e; exit 0' EXIT; false", status: 1, stderr: stopped},
+	{code: "trap 'set +e' EXIT; sh -c 'exit 3' & true", status: 3, stderr: stopped},
+	{code: "trap 'set +e' ERR; false; echo next", status: 1, stderr: stopped},
+	{code: "cleanup() { [ -f none ] && rm none; }; trap cleanup EXIT"},
+	{code: "cleanup() { [ -d . ] && false; }; trap cleanup EXIT", status: 1, stderr: stopped},
+	{code: "f() {\n echo \"a'$(false)\"\n}; declare -f hook >/dev/null && hook; sh -c \"$(declare -f f); f\"\nf", stdout: "a'", status: 1, stderr: "line 2 of"},
+	{code: "echo a | grep a > none/out && echo moved; echo next", status: 1, stderr: "a command before &&"},
+	{code: "grep a <(false) > out && echo moved; echo next", status: 1, stderr: stopped},
 
 	// Unusual syntax and settings.
 	{code: "for d in a; do (cd / && echo $d) done; f() { (echo b) }; f; time (:) 2>times; test -s times", stdout: "a\nb"},

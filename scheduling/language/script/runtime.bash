@@ -82,7 +82,7 @@ _rota_handle() {
     _rota_then="{ ${_rota_then%|} && :; } 2>/dev/null; $_rota_handler"$'\n{ :; } 2>/dev/null\n'
   fi
   if _rota_is_strict; then
-    [[ ! $_rota_then ]] || _rota_fail "$_rota_status"
+    [[ ! $_rota_then ]] || { _rota_fail "$_rota_status"; : "${_rota_then_exit:=$_rota_status}"; }
     _rota_then+=${_rota_then_exit:+exit $_rota_then_exit}
     [[ ${_rota_reader-} == quiet && $_rota_is_pipe == 0 ]] || _rota_explain "$1"
   fi
@@ -110,7 +110,7 @@ _rota_explain() {
   1:*) ;;
   *) printf -v _rota_command ' %s' 'commands of the pipe ended with' "${_rota_pipe[@]}" && _rota_command=the$_rota_command ;;
   esac
-  ((_rota_status > 128 && _rota_status != 141)) || _rota_command+=$_rota_advice
+  ((_rota_status > 128 && _rota_status != 141 && _rota_status != 143)) || _rota_command+=$_rota_advice
   _rota_report "$_rota_line" "$_rota_status" "$_rota_command"
 }
 
@@ -151,11 +151,12 @@ _rota_answer() {
   _rota_is_strict && [[ ,$2, == *,$_rota_hidden,* && -r $3 ]] || return "$_rota_hidden"
 }
 
-# _rota_filtered LINE runs after a search that writes to a file has failed. It sets _rota_hidden unless the search has merely
+# _rota_filtered LINE INPUT OUTPUT runs after a search that writes to a file has failed. It sets _rota_hidden unless the search has merely
 # found nothing.
 _rota_filtered() {
   local _rota_pipe=("${PIPESTATUS[@]}")
   _rota_real "${_rota_pipe[@]::${#_rota_pipe[@]}-1}" "$((_rota_pipe[-1] == 1 ? 0 : _rota_pipe[-1]))"
+  [[ -r $2 && -w $3 && ! -d $3 ]] || _rota_real=1
   _rota_hidden= _rota_cause="$1 a command before &&"
   if ((_rota_real)) && _rota_is_strict; then _rota_hidden=$_rota_real; fi
   return "$((_rota_real ? _rota_real : _rota_pipe[-1]))"
@@ -296,12 +297,15 @@ _rota_leave() {
 # _rota_fail STATUS runs before a trap of the script, whose exit command must not turn a failure into a success.
 _rota_fail() {
   _rota_stopped=$1 _rota_failing=$BASHPID
+  ! _rota_is_strict || _rota_enforced=1 # the handler may turn -e off
+  [[ ! -o posix ]] || return 0          # no function may have the name exit
   exit() { { _rota_load finish "${1-$_rota_stopped}"; } 219>&2 2>/dev/null; }
+  export -fn exit
 }
 
 # _rota_finish STATUS exits.
 _rota_finish() {
-  local _rota_failure=0
+  local _rota_failure=0 _rota_strict=${_rota_enforced-}
   if [[ $1 == 0 && $_rota_failing == "$BASHPID" ]]; then
     ! _rota_is_strict || _rota_failure=$_rota_stopped
     [[ $_rota_failure != 0 || ${_rota_watching-} != "$BASHPID" ]] || _rota_check_jobs

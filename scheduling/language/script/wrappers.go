@@ -2,6 +2,7 @@ package script
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -37,21 +38,23 @@ func (r *rewriter) answering(stmt *syntax.Stmt, p place) wrapper {
 	case p.answers && r.isRead(p, "?"):
 		return wrapper{"{", "&& " + call("keep") + "; }"}
 	case r.isAnswer(stmt, p):
-		return wrapper{"{", "|| " + call("answer", line, answersOf(stmt), r.inputOf(stmt)) + " || _rota_raise; }"}
+		return wrapper{"{", "|| " + call("answer", line, answersOf(stmt), r.fileOf(stmt, syntax.RdrIn)) + " || _rota_raise; }"}
 	case p.lists && len(p.next) == 0 && len(operands(stmt, syntax.AndStmt)) > 1:
-		return wrapper{"{", "; " + call("answer", line, anyAnswer, "/") + "; }"}
+		return wrapper{"{", "; " + call("answer", line, anyAnswer, os.DevNull) + "; }"}
 	}
 	return wrapper{}
 }
 
-// inputOf returns the file from which a statement reads with <, or "/" if there is none that can be named a second time.
-func (r *rewriter) inputOf(stmt *syntax.Stmt) string {
+// fileOf returns the file that a statement opens with one of some operators, or /dev/null if there is none that can be named a
+// second time.
+func (r *rewriter) fileOf(stmt *syntax.Stmt, operators ...syntax.RedirOperator) string {
 	for _, redirect := range stmt.Redirs {
-		if file := r.code[start(redirect.Word):end(redirect.Word)]; redirect.Op == syntax.RdrIn && !strings.ContainsAny(file, "(`\n") {
+		file := r.code[start(redirect.Word):end(redirect.Word)]
+		if redirect.N == nil && slices.Contains(operators, redirect.Op) && !strings.ContainsAny(file, "(`\n") {
 			return file
 		}
 	}
-	return "/"
+	return os.DevNull
 }
 
 // raiseHidden fails with the status that the previous call has found, and otherwise passes $? on without stopping the script.
@@ -70,7 +73,7 @@ func (r *rewriter) settling(stmt *syntax.Stmt, p place) wrapper {
 	return wrapper{"{", after}
 }
 
-// innermost returns the wrapper of a pipe, a subshell, or a command that may set a trap.
+// innermost returns the wrapper of a pipe, a subshell, or a command that prints functions or may set a trap.
 func (r *rewriter) innermost(stmt *syntax.Stmt, p place) wrapper {
 	switch cmd := stmt.Cmd.(type) {
 	case *syntax.BinaryCmd:
@@ -84,6 +87,10 @@ func (r *rewriter) innermost(stmt *syntax.Stmt, p place) wrapper {
 	case *syntax.Subshell:
 		if p.scrutiny == untested && !stmt.Background && !p.isTimed { // bash before 5.1 does not know its line
 			return wrapper{"{ {", fmt.Sprintf("; } 2>&$((LINENO=%d,2)); }", stmt.Pos().Line())}
+		}
+	case *syntax.DeclClause:
+		if r.prints(stmt, cmd) {
+			return wrapper{`( { eval "${_rota_plain-}"; } 2>/dev/null;`, ")"}
 		}
 	case *syntax.CallExpr:
 		if setsTrap().MatchString(commandLine(stmt)) {
