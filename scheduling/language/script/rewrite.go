@@ -176,7 +176,8 @@ func (r *rewriter) statement(stmt *syntax.Stmt, p place) {
 	}
 	next := p.next
 	if stmt.Background {
-		p.next, p.returns = nil, true // wait returns its status
+		p.next, p.returns = nil, true                         // wait returns its status
+		p.numbered, p.relaxes = p.numbered && !r.kills, false // $! must stay the command itself
 	}
 	from, to := r.bounds(stmt)
 	wrappers := r.wrappersOf(stmt, p)

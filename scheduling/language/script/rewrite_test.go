@@ -124,6 +124,7 @@ var rules = []launch{
 	{code: "sh -c 'echo a >&2; exit 141' |& cat", stdout: "a", status: 1, stderr: "status 141"},
 	{code: "f() { for i in a b; do ((n++)); done; }; n=0; f; echo $n", stdout: "2"},
 	{code: "p=$(sleep 5 >/dev/null 2>&1 & echo $!); kill $p; sleep 5 2>&1 | sleep 5 >/dev/null 2>&1 & kill -PIPE %%; wait"},
+	{code: "v=$(\nsh -c 'echo $$' &\nwait; echo $! # kill\nkill -0 $$\n)\nset -- $v; [ $1 = $2 ]"},
 	{code: "sort < <(false) & wait $! # kill", status: 1, stderr: stopped},
 	{code: "sh -c 'exit 143' --kill-after & wait", status: 143, stderr: stopped},
 	{code: "trap '' USR1; { until [ -e a ]; do :; done; exit 3; } & kill -USR1 $!; touch a; wait", status: 3, stderr: stopped},

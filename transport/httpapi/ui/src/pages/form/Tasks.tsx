@@ -81,8 +81,8 @@ function ScriptFields({ task, change }: TaskProps) {
     change({ shell: restored(typed || undefined) });
   };
   // The server keeps the first default even for a script with &, so a script that gets an ampersand asks for the second.
-  const typeScript = (command = "") => {
-    const getsAmpersand = command.split("&").length > (task.command ?? "").split("&").length;
+  const typeScript = (command: string | undefined) => {
+    const getsAmpersand = (command ?? "").split("&").length > (task.command ?? "").split("&").length;
     change({ command, shell: getsAmpersand && task.shell === defaultShells[0] ? defaultShells[1] : task.shell });
   };
   return (
@@ -94,7 +94,7 @@ function ScriptFields({ task, change }: TaskProps) {
         name="command"
         rows={3}
         value={task.command}
-        onChange={typeScript}
+        onChange={(command) => typeScript(command)}
       />
     </>
   );
