@@ -235,7 +235,7 @@ func TestReleasedFiles(t *testing.T) {
 		if err != nil {
 			t.Fatalf("the released program and %s: %v", filepath.Base(file), err)
 		}
-		after, err := exec.Command(cluster.Binary(t), "validate", "-o", "json", file).Output()
+		after, err := exec.Command(cluster.Binary(t), "validate", "-o", "json", withoutBareNumbers(t, file)).Output()
 		if err == nil {
 			err = kept(question{}, decoded(before), decoded(after))
 		}
@@ -266,6 +266,24 @@ func TestReleasedFiles(t *testing.T) {
 	if err == nil || len(names) < 15 || strings.Contains(string(out), path) || !strings.Contains(string(out), "capacity") {
 		t.Errorf("%d settings of the released program: %v\n%s", len(names), err, out)
 	}
+}
+
+// withoutBareNumbers returns the path of a job file, or of a copy that has spaces in ${1}. Since 0.7.0, that form is refused
+// because it is usually meant for a shell.
+func withoutBareNumbers(t *testing.T, file string) string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(string(text), "_${1}") {
+		return file
+	}
+	path := filepath.Join(t.TempDir(), filepath.Base(file))
+	if err := os.WriteFile(path, []byte(strings.ReplaceAll(string(text), "_${1}", "_${ 1 }")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
 }
 
 // configBlocks uses every block of the release's configuration file.
