@@ -9,8 +9,8 @@ _rota_own() { [[ ${_rota_owner-} == "$BASHPID" ]] || _rota_owner=$BASHPID _rota_
 # _rota_started LINE records the job that the script has just started.
 _rota_started() {
   [[ ${_rota_on-} ]] || return 0
-  declare -F kill >/dev/null || kill() { { _rota_kill "$@" && :; _rota_excuse 0; _rota_raise && :; } 219>&2 2>/dev/null; }
-  declare -F wait >/dev/null || wait() { { _rota_wait "$@" && :; _rota_excuse 128; _rota_raise && :; } 219>&2 2>/dev/null; }
+  declare -F kill >/dev/null || kill() { { _rota_kill "$@" && :; _rota_excuse; _rota_raise && :; } 219>&2 2>/dev/null; }
+  declare -F wait >/dev/null || wait() { { _rota_wait "$@" && :; _rota_excuse; _rota_raise && :; } 219>&2 2>/dev/null; }
   export -fn kill wait
   _rota_own
   _rota_jobs[$!]=$1
@@ -42,13 +42,13 @@ _rota_kill() {
     done
   done
   builtin kill "$@" 2>&$((LINENO = BASH_LINENO[1], 219))
-  _rota_hidden=$?
+  _rota_hidden=$? _rota_harmless=1
 }
 
-# _rota_excuse STATUS forgives a higher status of kill or wait that would stop the EXIT trap. Such a trap stops whatever may
-# still run. The substitution prints its word only if the command is tested.
+# _rota_excuse lets the EXIT trap continue after kill has found no process, or after wait has returned the status of a job
+# that the script has stopped. The substitution prints its word only if the command is tested.
 _rota_excuse() {
-  if [[ ${_rota_leaving-} != "$BASHPID" ]] || ((_rota_hidden <= $1)); then return 0; fi
+  if [[ ${_rota_leaving-} != "$BASHPID" ]] || ((!_rota_hidden || !_rota_harmless)); then return 0; fi
   local _rota_tested=$(trap - ERR; false; builtin echo tested)
   [[ $_rota_tested ]] || _rota_hidden=0
 }
@@ -76,13 +76,14 @@ _rota_collect() {
 _rota_wait() {
   local _rota_job _rota_others _rota_last=0 _rota_failure=0 _rota_caller=${BASH_LINENO[1]}
   _rota_own
-  _rota_cause="$_rota_caller wait"
+  _rota_cause="$_rota_caller wait" _rota_harmless=0
   printf -v _rota_job %s "$@"
   if [[ $_rota_job == *[!0-9]* || $# != 0 && ! $_rota_job ]]; then
     _rota_await "$@"
     ((_rota_last == 127 || _rota_seen[_rota_last]++))
   elif (($#)); then
     for _rota_job; do _rota_collect "$_rota_job" || { _rota_hidden=$_rota_last; return; }; done
+    _rota_harmless=$((!_rota_failure && _rota_signalled[_rota_job]))
   else
     for _rota_job in "${!_rota_jobs[@]}"; do _rota_collect "$_rota_job" || { _rota_hidden=$_rota_last; return; }; done
     # The other jobs are named too, because wait alone could block on a substitution such as exec > >(tee log).

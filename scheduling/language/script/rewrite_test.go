@@ -104,6 +104,7 @@ var rules = []launch{
 	{code: "f() { echo \"$(false)\"; }; declare -f f >/dev/null; f", status: 1, stderr: stopped},
 	{code: `set -a; trap 'bash -c "exit 0; echo past"' EXIT`},
 	{code: "sleep 5 & p=$!; trap 'kill -PIPE $p; wait $p; while kill -s 0 $p; do :; done 2>/dev/null; kill $p 2>/dev/null || echo gone' EXIT", stdout: "gone"},
+	{code: "trap 'wait; echo next' EXIT; sh -c 'kill -PIPE $$' & true", status: 141, stderr: stopped},
 	{code: "set -o posix; trap 'echo cleaned' EXIT; true & wait", stdout: "cleaned"},
 	{code: "trap 'set +e; exit 0' EXIT; false", status: 1, stderr: stopped},
 	{code: "trap 'set +e' EXIT; sh -c 'exit 3' & true", status: 3, stderr: stopped},
