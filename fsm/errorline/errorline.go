@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Output is what an attempt has printed.
+// Output holds the captured output of an attempt.
 type Output struct {
 	// Tail is the end of both streams, in the order of arrival. ErrorTail is the end of standard error, if it is known.
 	Tail, ErrorTail []byte
@@ -64,7 +64,7 @@ func Join(reason, line string) string {
 	return reason + ": " + line
 }
 
-// find returns what both streams say. It prefers standard error, because many programs flush their standard output
+// find searches both streams for the cause. It prefers standard error, because many programs flush their standard output
 // after they have printed the error.
 func (o Output) find(exitCode int) finding {
 	errs, both := o.widen(scan(o.ErrorTail, o.gap, exitCode), true, exitCode), scan(o.Tail, o.gap, exitCode)

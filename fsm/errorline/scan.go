@@ -54,7 +54,7 @@ type stop struct {
 	status             int
 }
 
-// A finding is what one text says about a failure.
+// A finding is the most likely cause of a failure in one stream.
 type finding struct {
 	line string
 	rank rank

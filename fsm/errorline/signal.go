@@ -3,7 +3,7 @@ package errorline
 // killedBy precedes the name of a signal, as in [model.Attempt.Failure].
 const killedBy = "killed by "
 
-// signalBase is what a shell adds to the number of the signal that has ended a command.
+// A shell reports a command that was killed by signal N with the status signalBase + N.
 const signalBase = 128
 
 // signals has the usual signals that end a process, by their numbers on Linux. A client may run on another system.

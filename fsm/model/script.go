@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// Values of [Task.Shell]. An applied job that omits it gets the one that [Task.DerivedShell] returns.
+// Values of [Task.Shell]. If an applied job omits the field, [Task.DerivedShell] supplies it.
 const (
 	// DefaultShell stops a script at a failed command, a failed pipe or an unset variable.
 	DefaultShell = "bash -euo pipefail"

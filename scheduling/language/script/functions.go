@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// A function is one that a script defines.
+// A function describes a shell function that the script defines.
 type function struct {
 	decl *syntax.FuncDecl
 	// reads says whether the first command reads "?" and "PIPESTATUS".

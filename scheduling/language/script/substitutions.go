@@ -99,7 +99,7 @@ func hasBackquotes(node syntax.Node) bool {
 	return ok && sub.Backquotes
 }
 
-// process rewrites a process substitution. One that is awaited runs in a further subshell, whose status it sends.
+// process rewrites a process substitution. If it is awaited, its commands run in a subshell, and it reports their status.
 func (r *rewriter) process(process *syntax.ProcSubst, inner place, isAwaited bool) {
 	if !isAwaited {
 		r.inParentheses(process, process.Stmts, inner.as(ignored))

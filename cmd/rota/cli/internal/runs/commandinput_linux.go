@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// closeWait is how long an empty pipe may stay open before it counts as one that will deliver input.
+// closeWait is the time to wait for an empty pipe to close. A pipe that stays open is assumed to have input.
 const closeWait = time.Second
 
 // checkPipeHasEnded returns an error unless a pipe or a socket is empty, and its writer closes it within closeWait.
