@@ -268,7 +268,7 @@ var youngerFields = map[reflect.Type][]string{
 		"SucceededFor", "SucceededBefore", "UncountedSince", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
 	},
 	reflect.TypeFor[RetryRun]():      {"Basis", "Loads"},
-	reflect.TypeFor[model.Trigger](): {"Secret"},
+	reflect.TypeFor[model.Trigger](): {"Secret", "Events"},
 	reflect.TypeFor[model.Trouble](): {"Tasks", "Parts", "Unfinished"},
 
 	reflect.TypeFor[model.BackfillParams](): {"Side"},

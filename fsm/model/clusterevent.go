@@ -34,7 +34,8 @@ const (
 	ClusterEventProblemStarted = "problem_started"
 	// ClusterEventProblemEnded is the end of a problem.
 	ClusterEventProblemEnded = "problem_ended"
-	// ClusterEventCallRefused means that an authenticated call to a job's call trigger has started no run.
+	// ClusterEventCallRefused means that a call to a job's call trigger has started no run. The call was authenticated, or had a
+	// wrong signature.
 	ClusterEventCallRefused = "call_refused"
 )
 

@@ -125,7 +125,7 @@ const (
 	OpDismissFailures  Opcode = 303 // rota dismiss
 
 	OpSetValueKeys    Opcode = 400 // the leader, once it has a key file, and when its first key has changed
-	OpNoteRefusedCall Opcode = 401 // the leader, for an authenticated call that has started no run
+	OpNoteRefusedCall Opcode = 401 // the leader, for a call that has started no run
 
 	OpRunCommand    Opcode = 410 // rota run -- COMMAND
 	OpSetNodeLabels Opcode = 411 // rota node label

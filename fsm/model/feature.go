@@ -504,4 +504,6 @@ const (
 	// FeatureSideWork keeps runs with other params apart from the regular work: a called one is a side run, a manual one leaves
 	// run.last_success, and a due time waits for a side run. It also bounds the times that wait.
 	FeatureSideWork Feature = 12
+	// FeatureGitEvents allows events in a call trigger.
+	FeatureGitEvents Feature = 12
 )

@@ -50,6 +50,7 @@ type specFeature struct {
 // [JobSpec.Format] but does not affect its result. A new attribute of a task needs no row here.
 var specFeatures = withTaskAttributes([]specFeature{
 	{FeaturePlannedRedo, "make_up", func(s *JobSpec) bool { return s.MakeUp != "" }},
+	{FeatureGitEvents, "events in a trigger", func(s *JobSpec) bool { return s.CallTrigger() != nil && len(s.CallTrigger().Events) > 0 }},
 	{FeatureSignedCalls, "secret in a trigger", func(s *JobSpec) bool { return s.CallSecret() != "" }},
 	{FeatureSharedJobs, "shared_with, or a job of another namespace", (*JobSpec).crossesNamespaces},
 	{FeatureScripts, "a shell with options, or a parameter or output in a script", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.needsScriptsFeature) }},

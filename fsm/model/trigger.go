@@ -14,6 +14,8 @@ const (
 	MaxTriggers     = 16
 	MaxTriggerPath  = 4096
 	MaxTriggerDelay = Day
+	// MaxTriggerEvents is the maximum number of kinds of Git events that a call trigger names.
+	MaxTriggerEvents = 32
 	// MinRepeatDelay is the shortest delay of a repeat trigger. The longest is MaxDelay.
 	MinRepeatDelay = Duration(1e9)
 	// MaxWatchedJobs is the maximum number of jobs with a boot or path trigger in a cluster.
@@ -57,6 +59,16 @@ type Trigger struct {
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
 	// Secret refers to a secret of the cluster, as "${secrets.NAME}". A call that is signed with it needs no token.
 	Secret string `codec:"se,omitempty" json:"secret,omitempty"`
+	// Events lists the kinds of events of a Git service that start a run. If it is empty, only a push does.
+	Events []string `codec:"ev,omitempty" json:"events,omitempty"`
+}
+
+// GitPush is the kind of the event that a Git service sends for a push of a branch or a tag.
+const GitPush = "push"
+
+// Accepts reports whether a kind of event of a Git service starts a run.
+func (t Trigger) Accepts(kind string) bool {
+	return slices.Contains(t.Events, kind) || len(t.Events) == 0 && kind == GitPush
 }
 
 // TriggerKinds returns the kinds of trigger blocks.
@@ -268,11 +280,13 @@ func (v *validator) triggers(s *JobSpec) {
 		v.onlyFor(at+" path", t.Path != "" && t.Kind != TriggerPath, TriggerPath)
 		v.onlyFor(at+" params", len(t.Params) > 0 && t.Kind != TriggerCall, TriggerCall)
 		v.onlyFor(at+" secret", t.Secret != "" && t.Kind != TriggerCall, TriggerCall)
+		v.onlyFor(at+" events", len(t.Events) > 0 && t.Kind != TriggerCall, TriggerCall)
 		switch t.Kind {
 		case TriggerPath:
 			v.watchedPath(at+" path", t.Path)
 		case TriggerCall:
 			v.callParams(at+" params", s, t.Params)
+			v.gitEvents(at+" events", t.Events)
 			if t.Secret != "" && v.checkName(t.secretName()) != nil {
 				v.add(at+" secret", `this must be one secret of the cluster, because viewers can read the job: store it with "rota secret put NAME", and write secret("NAME")`)
 			}
@@ -311,6 +325,20 @@ func (v *validator) watchedPath(at, p string) {
 	case v.enters:
 		if _, err := path.Match(name, ""); err != nil {
 			v.add(at, `%.64q is not a valid pattern: close each [, or write \\[ for the character`, name)
+		}
+	}
+}
+
+func (v *validator) gitEvents(at string, kinds []string) {
+	v.between(at, int64(len(kinds)), 0, MaxTriggerEvents)
+	for _, kind := range kinds[:min(len(kinds), MaxTriggerEvents)] {
+		switch {
+		case kind == "tag_push":
+			v.add(at, `write "push", which includes the pushes of tags`)
+		case kind == "ping":
+			v.add(at, "a ping only tests the webhook, and never starts a run: remove it")
+		case kind == "" || len(kind) > MaxNameLength || strings.Trim(kind, "abcdefghijklmnopqrstuvwxyz0123456789_") != "":
+			v.add(at, `%.64q is not a kind of event: use the service's name for it, such as "push", "release", "pull_request" or "merge_request"`, kind)
 		}
 	}
 }

@@ -18,10 +18,10 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// recipeProgram replaces each program that a recipe runs. It prints its arguments, appends its node to the file
-// PROGRAM.calls, and fails if the file PROGRAM.broken names that node.
+// recipeProgram replaces each program that a recipe runs. It prints its arguments, appends them to the file PROGRAM.args
+// and its node to PROGRAM.calls, and fails if the file PROGRAM.broken names that node.
 const recipeProgram = `#!/bin/sh
-echo "$@"
+echo "$@" | tee -a "$0.args"
 echo "$ROTA_NODE" >> "$0.calls"
 ! grep -qs "$ROTA_NODE" "$0.broken"
 `
@@ -37,9 +37,9 @@ type recipeBench struct {
 // TestRecipes runs the jobs and the commands of docs/jobs/recipes.md.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
-	needPrograms(t, "curl", "gzip", "bash")
+	needPrograms(t, "curl", "gzip", "bash", "openssl")
 	shared := recipeBench{pipelineBench{t: t, dir: t.TempDir()}, cluster.NewKeyFile(t)}
-	for name := range strings.FieldsSeq("pg_dump journalctl systemctl curl close-books load-orders deploy-shop") {
+	for name := range strings.FieldsSeq("pg_dump journalctl systemctl curl close-books load-orders deploy-shop deploy-site") {
 		shared.write(shared.path(name), recipeProgram)
 	}
 	shared.c = cluster.Start(t, cluster.Options{
@@ -56,6 +56,7 @@ func TestRecipes(t *testing.T) {
 		{"incremental load", (*recipeBench).incrementalLoad},
 		{"inbox", (*recipeBench).inbox},
 		{"webhook", (*recipeBench).webhook},
+		{"Git pushes", (*recipeBench).gitPushes},
 		{"backup", (*recipeBench).backup}, // last, because its receiver would report the failures of the other recipes
 	} {
 		t.Run(recipe.name, func(t *testing.T) {
@@ -71,7 +72,7 @@ func (b *recipeBench) backup() {
 	server := httptest.NewServer(slack)
 	defer server.Close()
 	b.write(b.path("url.txt"), server.URL+slack.Path()+"\n")
-	b.shell(b.block("rota secret put"))
+	b.shell(b.block("url.txt"))
 	b.apply("backup-shop")
 
 	b.write(b.path("pg_dump.broken"), "n2")

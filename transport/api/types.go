@@ -291,15 +291,16 @@ type WaitingRuns struct {
 type Called struct {
 	// Job identifies the job.
 	Job model.JobKey `json:"job"`
-	// RunID is the ID of the run. It is empty if the request was ignored.
+	// RunID is the ID of the run. It is empty if the request was ignored, unless it is a repeat.
 	RunID string `json:"run_id"`
 	// Params holds the parameter values that were taken from the request. It is omitted for a repeated request.
 	Params map[string]string `json:"params,omitempty"`
-	// Repeated is true if no run was started, because an earlier call with the same Idempotency-Key had started this one.
+	// Repeated is true if no run was started, because an earlier call with the same Idempotency-Key, or an earlier
+	// delivery of the same Git event, had started this one.
 	Repeated bool `json:"repeated,omitempty"`
 	// Held is true if the job is paused, so that the run waits until the job is resumed.
 	Held bool `json:"held,omitempty"`
-	// Ignored explains why no run was started. It is set for a test of a webhook, and for a push that deletes a branch or a tag.
+	// Ignored explains why no run was started. It is set only for an event of a Git service.
 	Ignored string `json:"ignored,omitempty"`
 	// Warnings describes probable mistakes, such as an event of a Git service that sets none of the trigger's parameters.
 	Warnings []string `json:"warnings,omitempty"`

@@ -99,8 +99,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List the tasks that a run of some tasks would run. Nothing is changed", "namespace", jsonBody[api.StartRun](), jsonBody[model.RetryPlan]()}},
 		{"POST", "/v1/jobs/{name}/call", auth.Callers, p.WriteOften(a.runs.CallJob),
 			about{"Start a run through the job's call trigger. The fields of the body, which may be JSON or a form, are the run's parameters. " +
-				"In place of a token, a call may have the header X-Hub-Signature-256 or X-Gitea-Signature, if the trigger has a secret. " +
-				"A ping of GitHub or a test delivery of Gitea starts no run, and has status 200", "namespace " + runs.IdempotencyHeader,
+				"In place of a token, a call may have the header X-Hub-Signature-256, X-Gitea-Signature or Webhook-Signature, if the trigger has a secret. " +
+				"An event of GitHub, GitLab or Gitea that starts no run has status 200", "namespace " + runs.IdempotencyHeader,
 				optional[map[string]any]().or(raw("*/*")), createdOrIgnored[api.Called]()}},
 		{"POST", "/v1/jobs/{name}/release", auth.Operators, p.Write(auth.OfJob(a.jobs.ReleaseJob)),
 			about{"End a job's shadow mode", "namespace", none(), jsonBody[api.Job]()}},

@@ -50,8 +50,9 @@ func TestASignedCallNeedsNoToken(t *testing.T) {
 	w := signable(t)
 	answer[api.Called](t, w.call("POST", deployCall, "Hello, World!", "X-GitHub-Event", "ping",
 		"X-Hub-Signature-256", "sha256=757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17"), 200)
-	for _, body := range []string{`{"ref": "v2"}`, payloadForm(`{"ref": "v2"}`), `{"ref": "v2", "padding": "` + strings.Repeat("x", 1<<20) + `"}`} {
-		for header, prefix := range map[string]string{"X-Hub-Signature-256": "sha256=", "X-Gitea-Signature": ""} {
+	for header, prefix := range map[string]string{"X-Hub-Signature-256": "sha256=", "X-Gitea-Signature": ""} {
+		push := `{"ref": "v2", "after": "` + header + `"`
+		for _, body := range []string{push + "}", payloadForm(push + "}"), push + `, "padding": "` + strings.Repeat("x", 1<<20) + `"}`} {
 			called := answer[api.Called](t, w.call("POST", deployCall, body, "X-GitHub-Event", "push", header, prefix+sign(hookKey, body)), 201)
 			if run := w.store.Read().Run(called.RunID); run.Params["ref"] != "v2" || run.StartedBy != "webhook:deploy" {
 				t.Errorf("%s: the run has %v, and was started by %q", header, run.Params, run.StartedBy)
@@ -63,7 +64,7 @@ func TestASignedCallNeedsNoToken(t *testing.T) {
 	wantError(t, w.call("POST", "/v1/jobs/deploy/run", "{}", "X-Gitea-Signature", sign(hookKey, "{}")), 401, api.CodeUnauthorized)
 }
 
-func TestAWrongSignatureRevealsAndWritesNothing(t *testing.T) {
+func TestAWrongSignatureRevealsNothing(t *testing.T) {
 	w := signable(t)
 	index, responses := w.store.Index(), map[string]bool{}
 	for _, c := range [][2]string{
@@ -81,7 +82,7 @@ func TestAWrongSignatureRevealsAndWritesNothing(t *testing.T) {
 		wantError(t, w.call("POST", path, huge, "X-Gitea-Signature", sign(hookKey, huge)), 413, api.CodeTooLarge)
 		wantError(t, w.call("POST", path, "", "X-Hub-Signature-256", "sha256="), 401, api.CodeUnauthorized)
 	}
-	if len(responses) != 1 || w.store.Index() != index {
+	if len(responses) != 1 || w.store.Index() != index+3 { // one record for each job with a call trigger
 		t.Errorf("the log has grown by %d, and the responses are %v", w.store.Index()-index, responses)
 	}
 }

@@ -18,7 +18,6 @@ const deployCall = "/v1/jobs/deploy/call"
 func payloadForm(event string) string { return "payload=" + url.QueryEscape(event) }
 
 func TestWebhooksSetParams(t *testing.T) {
-	w := callable(t)
 	push := `{"ref": "refs/tags/v2", "before": "00", "after": "a1", "commits": [{"message": "a&b=c; 100%"}]}`
 	large := `{"padding": "` + strings.Repeat("x", 3*model.MaxRunParamBytes) + `", "ref": "refs/tags/v2"}`
 	for name, c := range map[string]struct{ header, event, body, ref string }{
@@ -27,21 +26,23 @@ func TestWebhooksSetParams(t *testing.T) {
 		"GitHub JSON":          {"X-GitHub-Event", "push", push, "refs/tags/v2"},
 		"GitLab":               {"X-Gitlab-Event", "Tag Push Hook", push, "refs/tags/v2"},
 		"Gitea form":           {"X-Gitea-Event", "push", payloadForm(push), "refs/tags/v2"},
-		"event without ref":    {"X-GitHub-Event", "issues", payloadForm(`{"action": "opened"}`), ""},
+		"event without ref":    {"X-GitHub-Event", "push", payloadForm(`{"action": "opened"}`), ""},
 		"field beside payload": {body: payloadForm(push) + "&ref=v3", ref: "v3"},
 		"payload of text":      {body: "payload=hello&ref=v3", ref: "v3"},
 		"params and comment":   {body: `{"params": {"ref": "v2"}, "comment": "x"}`, ref: "v2"},
 		"unrelated params":     {body: `{"params": {"page": 1}, "ref": "v2"}`, ref: "v2"},
 		"same value twice":     {body: `{"params": {"ref": "v2"}, "ref": "v2"}`, ref: "v2"},
 	} {
+		w := callable(t)
 		called := answer[api.Called](t, w.as("hook", "POST", deployCall, c.body, cmp.Or(c.header, "X-Other"), c.event), 201)
-		if got := w.store.Read().Run(called.RunID).Params["ref"]; got != cmp.Or(c.ref, "main") {
+		if got := w.store.Read().Run(called.RunID).Params["ref"]; got != c.ref {
 			t.Errorf("%s: ref is %q, want %q", name, got, c.ref)
 		}
 		if warns := len(called.Warnings) > 0; warns != (c.ref == "") {
 			t.Errorf("%s: the warnings are %q", name, called.Warnings)
 		}
 	}
+	w := callable(t)
 	for body, says := range map[string]string{
 		`{"params": {"reff": "v2"}, "comment": "x"}`: `may not give "reff"`,
 		`{"params": {"force": "yes"}, "ref": "v2"}`:  `may not give "force"`,
@@ -97,7 +98,7 @@ func TestADeletedBranchStartsOnlyJobsThatAskForIt(t *testing.T) {
 	deletion := `{"ref": "refs/heads/old", "before": "a1", "after": "` + strings.Repeat("0", 40) + `"}`
 	pushes := [][3]string{
 		{"X-GitHub-Event", "push", deletion},
-		{"X-Gitlab-Event", "Push Hook", deletion},
+		{"X-Gitlab-Event", "Push Hook", deletion + " "},
 		{"X-Gitea-Event", "push", payloadForm(deletion)},
 	}
 	for _, c := range pushes {
@@ -144,7 +145,7 @@ func TestAPauseHoldsTheEventsOfGitServices(t *testing.T) {
 				t.Fatalf("%s: call %d is not held: %+v", overlap, i, called)
 			}
 		}
-		wantError(t, w.as("hook", "POST", deployCall, "ref=last", "X-GitHub-Event", "push"), 409, api.CodeConflict, "cannot hold more than 100")
+		wantIgnored(t, w.as("hook", "POST", deployCall, "ref=last", "X-GitHub-Event", "push"), "cannot hold more than 100")
 		if e := fsm.First(w.store.Read().RefusedCalls(key("deploy"))); e == nil || e.Subject != "last" {
 			t.Errorf("%s: the last refusal is %+v", overlap, e)
 		}
@@ -169,7 +170,7 @@ func TestRefusedCallsLeaveATrace(t *testing.T) {
 	s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"ref"}}}
 	w.putJob(s, 0)
 	for range 3 {
-		wantError(t, w.as("hook", "POST", deployCall, `{"ref": "refs/heads/fix/#12"}`, "X-GitHub-Event", "push"), 403, api.CodeForbidden)
+		wantIgnored(t, w.as("hook", "POST", deployCall, `{"ref": "refs/heads/fix/#12"}`, "X-GitHub-Event", "push"), `param "ref"`)
 	}
 	wantError(t, w.as("hook", "POST", deployCall, "hunter2"), 400, api.CodeBadRequest)
 	index := w.store.Index()
@@ -180,11 +181,11 @@ func TestRefusedCallsLeaveATrace(t *testing.T) {
 		t.Error("a caller without the right to the job has written to the log")
 	}
 	events := answer[api.List[model.ClusterEvent]](t, w.as("viewer", "GET", "/v1/cluster-events?kinds=call_refused", nil), 200).Items
-	if len(events) != 2 || strings.Contains(events[0].Text, "hunter2") || !strings.Contains(events[1].Text, "for refs/heads/fix/#12 was refused 3 times") {
+	if len(events) != 2 || strings.Contains(events[0].Text, "hunter2") || !strings.Contains(events[1].Text, "for refs/heads/fix/#12 started no run (3 times)") {
 		t.Errorf("the events are %+v", events)
 	}
 	why := strings.Join(answer[api.Why](t, w.as("viewer", "GET", "/v1/jobs/deploy/why", nil), 200).Lines, "\n")
-	if !strings.Contains(why, "A call for refs/heads/fix/#12 was refused") {
+	if !strings.Contains(why, "A call for refs/heads/fix/#12 at ") {
 		t.Errorf("why says:\n%s", why)
 	}
 	for i := range 1100 {

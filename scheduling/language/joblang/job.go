@@ -109,7 +109,8 @@ func paramBlock() *Entry {
 func triggerBlock() *Entry {
 	return block(`trigger "path"`, `path = "/srv/inbox"`, "jobs/triggers.md", "Starts the job on a call, on a change of a file, at a boot, or after its previous run.",
 		attr("params", List, `["ref"]`, "The parameters that a call may set.").onlyFor(model.TriggerCall).names("param"),
-		attr("secret", String, `secret("github")`, "The key with which GitHub or Gitea signs its calls. A signed call needs no token.").onlyFor(model.TriggerCall),
+		attr("events", List, `["push", "release"]`, "The kinds of events of GitHub, GitLab or Gitea that start a run.").byDefault(`["push"]`).onlyFor(model.TriggerCall),
+		attr("secret", String, `secret("github")`, "The key with which GitHub, GitLab or Gitea signs its calls. A signed call needs no token.").onlyFor(model.TriggerCall),
 		attr("path", String, `"/srv/inbox"`, "A file, a directory, or a pattern for the names in one directory.").onlyFor(model.TriggerPath).elsewhere("paths file glob pattern"),
 		attr("delay", Duration, `"10s"`, "The time between the event and the run.").byDefault(`"10s" for a path`).
 			onlyFor(model.TriggerPath, model.TriggerBoot, model.TriggerRepeat).elsewhere("every interval after debounce"),

@@ -18,6 +18,7 @@ func (p *printer) job(s *model.JobSpec) {
 			p.Text("path", t.Path)
 			p.duration("delay", t.Delay)
 			p.List("params", t.Params)
+			p.List("events", t.Events)
 			p.template("secret", t.Secret, secrets)
 		})
 	}

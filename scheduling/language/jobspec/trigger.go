@@ -10,7 +10,8 @@ func (j *jobBlock) decodeTrigger(block *hcl.Block) {
 	f := j.child(block)
 	f.refs = newSecretRefs([]string{"secret"})
 	t := model.Trigger{Kind: block.Labels[0], Path: f.text("path"), Delay: f.duration("delay"), Params: f.texts("params", false), Secret: f.text("secret")}
-	f.failIfIncomplete("path", "params", "delay", "secret")
+	t.Events = f.texts("events", false)
+	f.failIfIncomplete("path", "params", "delay", "secret", "events")
 	j.spec.Triggers = append(j.spec.Triggers, t)
 	j.triggers = append(j.triggers, f)
 }

@@ -212,7 +212,10 @@ job "controls" {
     params = { mode = "$${full}" }
   }
   trigger "repeat" { delay = "2d" }
-  trigger "call" { secret = secret("hook") }
+  trigger "call" {
+    events = ["push", "release"]
+    secret = secret("hook")
+  }
   task "each" {
     driver = "job"
     job    = "steps"

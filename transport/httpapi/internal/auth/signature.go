@@ -6,10 +6,13 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/base64"
 	"encoding/hex"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,25 +31,59 @@ const (
 	signedBodyWait = 10 * time.Second
 )
 
-// signatureOf returns the HMAC-SHA256 that a request claims for its body, or nil. Gitea sends both headers, but its old
+const (
+	// HubSignatureHeader holds the signature of GitHub and Gitea.
+	HubSignatureHeader = "X-Hub-Signature-256"
+	// gitLabSignatureHeader holds the signatures of GitLab, as the Standard Webhooks specification defines them.
+	gitLabSignatureHeader = "Webhook-Signature"
+	// signedTimeTolerance is how far the time in a signature of GitLab may be from cluster time.
+	signedTimeTolerance = 5 * time.Minute
+)
+
+// ErrSignature refuses a signed call. It is the same whether the signature is wrong, the job has no secret, or there is no such job.
+var ErrSignature = respond.Unauthorized(`the signature of the call is not accepted: check the job's name and namespace in the URL, ` +
+	`and that the webhook has the same secret as the job's trigger "call"; GitLab's clock must also be right within five minutes`)
+
+// hubSignatureOf returns the HMAC-SHA256 that a request claims for its body, or nil. Gitea sends both headers, but its old
 // versions send only its own.
-func signatureOf(r *http.Request) []byte {
-	text := cmp.Or(strings.TrimPrefix(r.Header.Get("X-Hub-Signature-256"), "sha256="), r.Header.Get("X-Gitea-Signature"))
+func hubSignatureOf(r *http.Request) []byte {
+	text := cmp.Or(strings.TrimPrefix(r.Header.Get(HubSignatureHeader), "sha256="), r.Header.Get("X-Gitea-Signature"))
 	if signature, err := hex.DecodeString(text); err == nil && len(signature) == sha256.Size {
 		return signature
 	}
 	return nil
 }
 
+// hasValidSignature reports whether a request is signed with a secret. It also computes the signature for an empty secret,
+// so that the time reveals little.
+func hasValidSignature(r *http.Request, body []byte, secret string, now time.Time) bool {
+	if signature := hubSignatureOf(r); signature != nil {
+		return hmac.Equal(sign([]byte(secret), "", body), signature) && secret != ""
+	}
+	key, badKey := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
+	timestamp := r.Header.Get("Webhook-Timestamp")
+	seconds, badTime := strconv.ParseInt(timestamp, 10, 64)
+	want := []byte("v1," + base64.StdEncoding.EncodeToString(sign(key, r.Header.Get("Webhook-Id")+"."+timestamp+".", body)))
+	matches := slices.ContainsFunc(strings.Fields(r.Header.Get(gitLabSignatureHeader)), func(got string) bool { return hmac.Equal([]byte(got), want) })
+	return matches && len(key) > 0 && cmp.Or(badKey, badTime) == nil && now.Sub(time.Unix(seconds, 0)).Abs() <= signedTimeTolerance
+}
+
+func sign(key []byte, prefix string, body []byte) []byte {
+	mac := hmac.New(sha256.New, key)
+	mac.Write([]byte(prefix))
+	mac.Write(body)
+	return mac.Sum(nil)
+}
+
 // IsSigned reports whether a call has a signature in place of a credential, so that [Guard.AdmitSigned] must decide about it.
 func (a *Guard) IsSigned(r *http.Request) bool {
 	credential := credentialOf(r)
 	hasCredential := isOwnCredential(credential) || credential != "" && a.Access.IsAdmin(credential)
-	return a.Access.Required() && !hasCredential && signatureOf(r) != nil
+	return a.Access.Required() && !hasCredential && (hubSignatureOf(r) != nil || r.Header.Get(gitLabSignatureHeader) != "")
 }
 
 // AdmitSigned admits a call whose body is signed with the secret of its job's trigger. The caller gets the rights of a
-// token for that job. The refusal is the same whether the signature is wrong, the job has no secret, or there is no such job.
+// token for that job.
 func (a *Guard) AdmitSigned(w http.ResponseWriter, r *http.Request) (*http.Request, error) {
 	if err := cmp.Or(a.CheckSite(r), a.Replayed(r.Context())); err != nil {
 		return nil, err
@@ -57,12 +94,8 @@ func (a *Guard) AdmitSigned(w http.ResponseWriter, r *http.Request) (*http.Reque
 		return nil, err
 	}
 	job := model.JobKey{Namespace: input.Name(cmp.Or(r.URL.Query().Get("namespace"), model.DefaultNamespace)), Name: input.Name(r.PathValue("name"))}
-	key := a.callKey(job)
-	mac := hmac.New(sha256.New, []byte(key)) // also without a key, so that the time reveals little
-	mac.Write(body)
-	if !hmac.Equal(mac.Sum(nil), signatureOf(r)) || key == "" {
-		return nil, respond.Unauthorized(`the signature of the call is not accepted: check the job's name and namespace in the URL, ` +
-			`and that the webhook has the same secret as the job's trigger "call"`)
+	if !hasValidSignature(r, body, a.callKey(job), a.Clock().Time()) {
+		return nil, ErrSignature
 	}
 	c := &Caller{Actor: model.Actor{Address: a.AddressOf(r), At: a.Clock()}}
 	c.present(&model.Token{Name: "webhook:" + job.String(), Role: model.RoleCaller, Job: &job}, false)

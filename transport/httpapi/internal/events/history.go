@@ -105,9 +105,9 @@ func describeRefusedCall(e *model.ClusterEvent) string {
 	if e.Subject != "" {
 		text += " for " + e.Subject
 	}
-	text += " was refused"
+	text += " started no run"
 	if e.More > 0 {
-		text += fmt.Sprintf(" %d times", e.More+1)
+		text += fmt.Sprintf(" (%d times)", e.More+1)
 	}
 	return text + ": " + e.Text
 }

@@ -23,10 +23,12 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 		admitted, err := a.admit(w, r, need)
 		if r = cmp.Or(admitted, r); err == nil {
 			err = a.serveWithinLimits(w, r, h)
-			a.noteRefusedCall(r, need, auth.CallerOf(r), err)
+			if need == auth.Callers {
+				a.NoteRefusedCall(r, auth.CallerOf(r), err)
+			}
 		} else {
-			if lapsed, ok := errors.AsType[*auth.LapsedError](err); ok {
-				a.noteRefusedCall(r, need, lapsed.Caller, err)
+			if lapsed, ok := errors.AsType[*auth.LapsedError](err); ok && need == auth.Callers {
+				a.NoteRefusedCall(r, lapsed.Caller, err)
 			}
 			err = a.Guard.OfferLogin(w, r, err)
 		}
@@ -38,15 +40,19 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 }
 
 func (a *Pipeline) admit(w http.ResponseWriter, r *http.Request, need auth.Role) (*http.Request, error) {
-	if need == auth.Callers && a.Guard.IsSigned(r) {
-		return a.Guard.AdmitSigned(w, r)
+	if need != auth.Callers || !a.Guard.IsSigned(r) {
+		return a.Guard.Admit(r, need)
 	}
-	return a.Guard.Admit(r, need)
+	admitted, err := a.Guard.AdmitSigned(w, r)
+	if errors.Is(err, auth.ErrSignature) {
+		a.noteWrongSignature(r)
+	}
+	return admitted, err
 }
 
-// noteRefusedCall reports a refused request to start a job, if the caller is or was authorized for that job.
-func (a *Pipeline) noteRefusedCall(r *http.Request, need auth.Role, caller *auth.Caller, refusal error) {
-	if refusal == nil || need != auth.Callers || a.cfg.CallRefused == nil {
+// NoteRefusedCall reports a refused request to start a job, if the caller is or was authorized for that job.
+func (a *Pipeline) NoteRefusedCall(r *http.Request, caller *auth.Caller, refusal error) {
+	if refusal == nil || a.cfg.CallRefused == nil {
 		return
 	}
 	status, _, known := respond.AnswerOf(refusal)

@@ -7,6 +7,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -85,6 +86,8 @@ type Pipeline struct {
 	shares   limits.Shares
 	rates    limits.Rates
 	refusals *refusals
+	// notingSignature is held while a wrong signature is being recorded.
+	notingSignature sync.Mutex
 }
 
 // New returns a pipeline. Call [Pipeline.Mount] before it serves a request.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -18,12 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-const (
-	// deletedParam is the param with which a call trigger asks for the pushes that delete a branch or a tag.
-	deletedParam    = "deleted"
-	deletionIgnored = `the push deletes a branch or a tag, so no run was started: add "` + deletedParam + `" to the trigger's params to receive such pushes`
-	callRepeated    = "an earlier call had the same " + IdempotencyHeader + ", so no new run was started"
-)
+const callRepeated = "an earlier call had the same " + IdempotencyHeader + ", so no new run was started"
 
 // CallJob serves POST /v1/jobs/{name}/call. A caller may not read runs, so the response contains only the run's ID and
 // the values that the request has set.
@@ -34,36 +28,45 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	}
 	data, err := io.ReadAll(r.Body)
 	body := parseCallBody(data)
-	body.fromGit = cmp.Or(r.Header.Get("X-GitHub-Event"), r.Header.Get("X-Gitlab-Event"), r.Header.Get("X-Gitea-Event")) != ""
+	body.signed = auth.CallerOf(r).Kind == model.ActorSignature
+	body.git = gitEventOf(r.Header, body, data)
 	if err != nil {
 		err = decode.BodyError(err)
 	} else {
 		err = a.serveCall(w, r, key, body)
 	}
-	a.recordRefusal(r, key, body, err)
-	return err
+	if err != nil {
+		return a.refuseCall(w, r, key, body, err)
+	}
+	return nil
 }
 
-// recordRefusal adds a call to the history if err refuses it. Otherwise only the sender would know, and a Git service tells
-// nobody.
-func (a *API) recordRefusal(r *http.Request, key model.JobKey, body *callBody, err error) {
-	if err == nil {
-		return
-	}
+// refuseCall adds a refused call to the history, because a Git service tells nobody. It responds to an event of such a
+// service with status 200, because GitLab disables a webhook after a few errors. In other cases it returns err.
+func (a *API) refuseCall(w http.ResponseWriter, r *http.Request, key model.JobKey, body *callBody, err error) error {
 	status, answer, known := respond.AnswerOf(err)
 	if !known || status >= http.StatusInternalServerError || a.Store.Read().Job(key) == nil {
-		return
+		return err
 	}
-	cmd := &fsm.NoteRefusedCall{At: a.Clock(), Job: key, Reason: answer.Message}
+	reason := answer.Message
 	if status == http.StatusBadRequest || status == http.StatusUnprocessableEntity { // the message may quote a password
-		cmd.Reason = fmt.Sprintf("its body or its params are not valid; the response with status %d says why", status)
+		reason = "its body or its params are not valid; the response says why"
 	}
-	if body.fromGit && json.Unmarshal(body.event["ref"], &cmd.Ref) == nil {
-		cmd.Ref = model.ClipWhole(strings.Join(strings.FieldsFunc(cmd.Ref, unicode.IsControl), " "), model.MaxErrorText)
+	a.RecordCall(r, a.noteOf(key, body, reason))
+	if body.git == nil || body.isTest() { // a test must show that the webhook is set up incorrectly
+		return err
 	}
-	if _, _, err := a.Propose(r, model.OpNoteRefusedCall, cmd); err != nil {
-		a.Logger.Warn("a refused call could not be recorded, so the history lacks it", "job", key, "error", err)
+	a.NoteRefusedCall(r, auth.CallerOf(r), err)
+	return respond.JSON(w, http.StatusOK, api.Called{Job: key, Ignored: answer.Message})
+}
+
+// noteOf returns the record of a call that has started no run.
+func (a *API) noteOf(key model.JobKey, body *callBody, reason string) *fsm.NoteRefusedCall {
+	note := &fsm.NoteRefusedCall{At: a.Clock(), Job: key, Reason: reason}
+	if body.git != nil {
+		note.Ref = model.ClipWhole(strings.Join(strings.FieldsFunc(body.text(refParam), unicode.IsControl), " "), model.MaxErrorText)
 	}
+	return note
 }
 
 func (a *API) serveCall(w http.ResponseWriter, r *http.Request, key model.JobKey, body *callBody) error {
@@ -72,17 +75,23 @@ func (a *API) serveCall(w http.ResponseWriter, r *http.Request, key model.JobKey
 			return respond.BadRequest("%.64q is in the URL, but a call takes its params from the body, as with curl -d NAME=VALUE", name)
 		}
 	}
-	if isTestDelivery(r.Header, body) {
-		return a.acknowledgeTest(w, key)
+	if body.git != nil {
+		return a.serveGitEvent(w, r, key, body)
 	}
-	if deletesRef(body) {
-		if a.ignoresDeletions(key) {
-			return respond.JSON(w, http.StatusOK, api.Called{Job: key, Ignored: deletionIgnored})
-		}
-		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field
+	called, index, err := a.startCall(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, body)
+	if err != nil {
+		return err
 	}
-	called := api.Called{Job: key}
-	started, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true, Hold: body.fromGit}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
+	if called.Repeated {
+		called.Warnings = []string{callRepeated}
+	}
+	return respond.JSONAt(w, http.StatusCreated, index, called)
+}
+
+// startCall starts the run of a call, and returns the response and its log index.
+func (a *API) startCall(r *http.Request, request runRequest, body *callBody) (api.Called, uint64, error) {
+	called := api.Called{Job: request.Job}
+	started, err := a.awaitRun(r, request, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		var given map[string]string
 		given, called.Warnings, err = body.params(spec)
 		var shown model.Run // a Git service keeps the response in its log of deliveries
@@ -91,59 +100,64 @@ func (a *API) serveCall(w http.ResponseWriter, r *http.Request, key model.JobKey
 		return given, err
 	})
 	if err != nil {
-		return err
+		return called, 0, err
 	}
 	called.RunID, called.Repeated, called.Held = started.ID, started.repeated, started.Held
 	if started.repeated {
-		called.Params, called.Warnings = nil, []string{callRepeated}
+		called.Params, called.Warnings = nil, nil
 	}
-	return respond.JSONAt(w, http.StatusCreated, started.index, called)
+	return called, started.index, nil
 }
 
-// isTestDelivery reports whether a service has sent the request only to test the webhook. GitHub sends the event ping.
-// Gitea sends a push that leaves its branch at the same commit, which no real push does. GitLab repeats a real event.
-func isTestDelivery(header http.Header, body *callBody) bool {
-	if header.Get("X-GitHub-Event") == "ping" {
-		return true
-	}
-	before, after := body.event["before"], body.event["after"]
-	return header.Get("X-Gitea-Event") == "push" && before != nil && string(before) == string(after)
-}
-
-// deletesRef reports whether the request is a push that deletes a branch or a tag. Its new commit consists of zeros.
-func deletesRef(body *callBody) bool {
-	var after string
-	return body.fromGit && json.Unmarshal(body.event["after"], &after) == nil && after != "" && strings.Trim(after, "0") == ""
-}
-
-// ignoresDeletions reports whether a job can be called, but has not asked for the pushes that delete a branch or a tag.
-func (a *API) ignoresDeletions(key model.JobKey) bool {
-	v := a.Store.Read()
-	job := v.Job(key)
-	if job == nil || job.Deleting {
-		return false
-	}
-	trigger := v.Version(key, job.Version).Spec().CallTrigger()
-	return trigger != nil && !slices.Contains(trigger.Params, deletedParam)
-}
-
-// acknowledgeTest responds to a test delivery without starting a run. It fails if the webhook is set up incorrectly, and
-// warns about a state of the job in which calls are refused.
-func (a *API) acknowledgeTest(w http.ResponseWriter, key model.JobKey) error {
+func (a *API) serveGitEvent(w http.ResponseWriter, r *http.Request, key model.JobKey, body *callBody) error {
 	v := a.Store.Read()
 	job := v.Job(key)
 	if job == nil || job.Deleting {
 		return model.Reason("no_job").Errorf("job %s: %w", key, model.ErrNotFound)
 	}
-	if err := v.Version(key, job.Version).Spec().CheckCallable(); err != nil {
+	spec := v.Version(key, job.Version).Spec()
+	if err := spec.CheckCallable(); err != nil {
 		return err
 	}
-	called := api.Called{Job: key, Ignored: "the request only tests the webhook, so no run was started"}
-	if job.Paused {
-		called.Warnings = append(called.Warnings, "the job is paused, so its runs wait until it is resumed")
+	if reason := body.whyIgnored(spec.CallTrigger()); reason != "" {
+		return a.ignoreEvent(w, r, body, api.Called{Job: key, Ignored: reason, Warnings: stateWarnings(job)})
 	}
-	if job.Shadow {
-		called.Warnings = append(called.Warnings, "the job is in shadow mode, so calls are refused until it is released")
+	runKey, earlier := body.git.runKey(v, job)
+	if earlier != nil {
+		return a.ignoreEvent(w, r, body, repeatOf(key, earlier.ID))
+	}
+	if body.deletesRef() {
+		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field
+	}
+	called, index, err := a.startCall(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true, Hold: true}, key: runKey}, body)
+	switch {
+	case err != nil:
+		return err
+	case called.Repeated:
+		return a.ignoreEvent(w, r, body, repeatOf(key, called.RunID))
+	}
+	return respond.JSONAt(w, http.StatusCreated, index, called)
+}
+
+func repeatOf(job model.JobKey, runID string) api.Called {
+	return api.Called{Job: job, RunID: runID, Repeated: true, Ignored: fmt.Sprintf("the same event has already started run %s", runID)}
+}
+
+// ignoreEvent responds to an event that is not meant to start a run, and records it.
+func (a *API) ignoreEvent(w http.ResponseWriter, r *http.Request, body *callBody, called api.Called) error {
+	if note := a.noteOf(called.Job, body, called.Ignored); a.IsNews(note) {
+		a.RecordCall(r, note)
 	}
 	return respond.JSON(w, http.StatusOK, called)
+}
+
+// stateWarnings describes the states of a job in which no event starts a run at once.
+func stateWarnings(job *model.Job) (warnings []string) {
+	if job.Paused {
+		warnings = append(warnings, "the job is paused, so its runs wait until it is resumed")
+	}
+	if job.Shadow {
+		warnings = append(warnings, "the job is in shadow mode, so calls are refused until it is released")
+	}
+	return warnings
 }

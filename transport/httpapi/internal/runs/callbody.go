@@ -35,8 +35,10 @@ type callBody struct {
 	event callFields
 	// err is the reason why the body could not be parsed, and eventErr the reason why payloadField could not.
 	err, eventErr error
-	// fromGit reports whether the body is an event of a Git service, whose fields the owner of the webhook cannot choose.
-	fromGit bool
+	// git is set if the body is an event of a Git service, whose fields the owner of the webhook cannot choose.
+	git *gitEvent
+	// signed is true if the call was admitted by its signature. Anybody who has seen it can send it with other headers.
+	signed bool
 }
 
 // parseCallBody recognizes the format by the content, because curl -d declares JSON as a form.
@@ -113,15 +115,39 @@ func (b *callBody) params(spec *model.JobSpec) (params map[string]string, warnin
 	if err := addNestedParams(values, fields, spec); err != nil {
 		return nil, nil, err
 	}
-	if b.fromGit {
-		if len(values) == 0 && len(allowed) > 0 {
-			warnings = []string{"the event sets none of the trigger's params, so the run uses the default of " + strings.Join(allowed, ", ")}
-		}
-	} else if err := checkIgnoredFields(values, fields, spec); err != nil {
+	if b.git != nil {
+		warnings = completeEvent(values, allowed)
+	} else if err := cmp.Or(checkIgnoredFields(values, fields, spec), b.checkSignedFields(values)); err != nil {
 		return nil, nil, err
 	}
 	params, err = decode.Params(values)
 	return params, warnings, err
+}
+
+// completeEvent gives an event without a ref an empty one, so that it cannot pass for a push to the default branch. It
+// warns if the event sets no other param either.
+func completeEvent(values callFields, allowed []string) (warnings []string) {
+	if len(values) == 0 && len(allowed) > 0 {
+		warnings = []string{"the event sets none of the trigger's params: " + strings.Join(allowed, ", ")}
+	}
+	if values[refParam] == nil && slices.Contains(allowed, refParam) {
+		values[refParam] = json.RawMessage(`""`)
+	}
+	return warnings
+}
+
+// checkSignedFields refuses a signed body with a field that sets no param. It may be an event of a Git service that someone
+// has sent again without its header.
+func (b *callBody) checkSignedFields(values callFields) error {
+	if !b.signed {
+		return nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(b.event)) {
+		if values[name] == nil && name != "params" && name != payloadField {
+			return respond.BadRequest("the signed call has the field %.64q, which sets no param, and no header that names a Git event: remove the field, or use a token", name)
+		}
+	}
+	return nil
 }
 
 // checkIgnoredFields refuses a body with a field that was meant to set a param, but is not among the values: one that names a

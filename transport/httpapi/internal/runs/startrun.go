@@ -90,6 +90,8 @@ type runRequest struct {
 	nodes *model.NodeSelection
 	// part limits the run to some tasks. It may be nil.
 	part *partRequest
+	// key is the idempotency key. If it is empty, awaitRun takes it from the header.
+	key string
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -137,6 +139,7 @@ func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error
 
 // awaitRun starts a run and returns it once it is known not to be refused.
 func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) (startedRun, error) {
+	request.key = cmp.Or(request.key, r.Header.Get(IdempotencyHeader))
 	cmd, index, err := a.proposeRun(r, request, params)
 	if err != nil {
 		return startedRun{}, err
@@ -150,7 +153,7 @@ func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) 
 		return startedRun{}, model.Reason("no_run").Errorf("run %s: %w", cmd.ID, model.ErrNotFound) // its job was deleted meanwhile
 	}
 	started := startedRun{Run: run, index: index}
-	if r.Header.Get(IdempotencyHeader) != "" {
+	if request.key != "" {
 		// Of two concurrent requests, the second learns only now that the run is not its own.
 		started.repeated = cmd.Version == uncheckedVersion || run.CreatedAt != cmd.At
 	}
@@ -222,7 +225,7 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 	at, key := a.Clock(), request.Job
 	for range versionRaces {
 		v := a.Store.Read()
-		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), request.Call, at)
+		id, err := manualRunID(v.Job(key), request.key, request.Call, at)
 		if err != nil {
 			return nil, 0, err
 		}
