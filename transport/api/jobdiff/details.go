@@ -17,17 +17,26 @@ type DetailLine struct {
 	Text string
 }
 
-// contextLines is the number of unchanged lines that are shown around a changed line.
-const contextLines = 2
+const (
+	// contextLines is the number of unchanged lines that are shown around a changed line.
+	contextLines = 2
+	// shortValue is the length up to which two values are easy to compare on one line.
+	shortValue = 80
+	// maxCommonStart is the number of bytes with which a removed and an added line may begin alike before that part is shortened.
+	maxCommonStart = 400
+)
 
-// Details describes a change for people. A string of several lines, such as a script, is compared line by line; any
-// other change is described by [Line].
+// Details describes a change for people. Long values, and strings of several lines such as scripts, are compared line by
+// line; any other change is described by [Line].
 func Details(c api.SpecChange) []DetailLine {
-	before, okBefore := stringOf(c.Old)
-	after, okAfter := stringOf(c.New)
+	before, after := textOf(c.Old), textOf(c.New)
 	severalLines := func(s string) bool { return strings.Contains(strings.TrimSuffix(s, "\n"), "\n") }
-	if !okBefore || !okAfter || !severalLines(before) && !severalLines(after) {
+	long := before != "" && after != "" && before != after && max(len(before), len(after)) > shortValue
+	if !long && !severalLines(before) && !severalLines(after) {
 		return []DetailLine{{Text: Line(c)}}
+	}
+	if !strings.Contains(before+after, "\n") { // avoid the note on a missing newline
+		before, after = before+"\n", after+"\n"
 	}
 	unified, err := udiff.ToUnified("", "", before, udiff.Lines(before, after), contextLines)
 	if err != nil {
@@ -42,12 +51,39 @@ func Details(c api.SpecChange) []DetailLine {
 			details = append(details, DetailLine{Sign: line[:1], Text: line[1:]})
 		}
 	}
+	shortenCommonStarts(details)
 	return details
 }
 
-// stringOf returns the value of an attribute if it is a string, and "" if the attribute is not set.
-func stringOf(value any) (text string, ok bool) {
+// shortenCommonStarts pairs each removed line with the line that replaces it, and omits most of a long start that both have.
+// A reader, or an output that cuts long lines, would otherwise miss the change.
+func shortenCommonStarts(details []DetailLine) {
+	var removed []*DetailLine
+	for i := range details {
+		switch line := &details[i]; {
+		case line.Sign == "-":
+			removed = append(removed, line)
+		case line.Sign == "+" && len(removed) > 0:
+			old, same := removed[0], 0
+			for same < min(len(old.Text), len(line.Text)) && old.Text[same] == line.Text[same] {
+				same++
+			}
+			if same > maxCommonStart {
+				cut := same - shortValue
+				old.Text, line.Text = "…"+strings.ToValidUTF8(old.Text[cut:], ""), "…"+strings.ToValidUTF8(line.Text[cut:], "")
+			}
+			removed = removed[1:]
+		case line.Sign == " ":
+			removed = nil
+		}
+	}
+}
+
+// textOf returns the value of an attribute if it is a string, "" if the attribute is not set, and otherwise its JSON.
+func textOf(value any) (text string) {
 	encoded, err := encodeValue(value)
-	ok = err == nil && json.Unmarshal(encoded, &text) == nil
-	return text, ok
+	if err == nil && json.Unmarshal(encoded, &text) != nil {
+		return string(encoded)
+	}
+	return text
 }

@@ -5,7 +5,6 @@ package jobdiff
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -87,42 +86,13 @@ func secretChange(path string) api.SpecChange {
 	return api.SpecChange{Path: path, Old: model.RedactedSecret, New: model.RedactedSecret}
 }
 
-// Line returns a change as "path: old -> new". The content of a file is shortened to its first line that differs.
+// Line returns a change as "path: old -> new".
 func Line(c api.SpecChange) string {
-	if strings.HasSuffix(c.Path, `" content`) {
-		return c.Path + ": " + contentChange(valueText(c.Old), valueText(c.New))
-	}
 	line := c.Path + ": " + valueText(c.Old) + " -> " + valueText(c.New)
 	if valueText(c.Old) == `"`+model.FromEpoch+`"` && strings.HasSuffix(valueText(c.New), `T00:00"`) {
 		line += " (days now begin at midnight in the time zone, instead of in UTC)"
 	}
 	return line
-}
-
-// contentChange describes the change between two contents of a file, each of which is a JSON string or "(none)".
-func contentChange(before, after string) string {
-	const short = 80
-	if len(before) <= short && len(after) <= short {
-		return before + " -> " + after
-	}
-	old, oldSize := linesOf(before)
-	now, nowSize := linesOf(after)
-	text := oldSize + " -> " + nowSize
-	for i := range min(len(old), len(now)) {
-		if old[i] != now[i] {
-			return fmt.Sprintf("%s; the first change is in line %d: %.*q -> %.*q", text, i+1, short, old[i], short, now[i])
-		}
-	}
-	return text
-}
-
-// linesOf returns the lines of a JSON string and a description of its size. Any other value describes itself.
-func linesOf(value string) (lines []string, size string) {
-	var content string
-	if json.Unmarshal([]byte(value), &content) != nil {
-		return nil, value
-	}
-	return strings.Split(content, "\n"), fmt.Sprintf("%d bytes", len(content))
 }
 
 func valueText(v any) string {
