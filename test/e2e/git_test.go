@@ -130,7 +130,7 @@ func TestJobsFromGit(t *testing.T) {
 	want(c.StartCLI(node, `job "keep" {`+"\n"+`task "t" { command = "true" }`+"\n}", "apply", "-", "--namespace", "team").Wait(), 0)
 	want(checkDrift(), 0, "have no job in them: other, team")
 	edit("web.deploy.hcl", `"web"`, `"shop"`)
-	want(checkDrift(), 1, "they run twice")
+	want(checkDrift(), 2, "web/deploy (shop/deploy in the files)", "came from this repository")
 
 	// JSON is held to the same rules as HCL.
 	for text, refusal := range map[string]string{

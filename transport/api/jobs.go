@@ -45,6 +45,18 @@ type PutJobs struct {
 	// MinFormat makes the request fail unless the leader's program knows this log format. The leader fills in the defaults
 	// of jobs, and an older version has other defaults.
 	MinFormat int `json:"min_format,omitempty"`
+	// RightsOf makes a dry run fail with status 403 if another token could not apply the request.
+	RightsOf *RightsCheck `json:"rights_of,omitempty"`
+}
+
+// RightsCheck names a token whose right to apply a request is to be checked.
+type RightsCheck struct {
+	// Token is the name of the token. Unless the caller is an admin, it must belong to an operator.
+	Token string `json:"token"`
+	// DeletingReceivers lists receivers that the token must also be able to delete.
+	DeletingReceivers []model.JobKey `json:"deleting_receivers,omitempty"`
+	// NeedsAdmin is true if the token is also to delete objects that only an admin may delete, such as pools.
+	NeedsAdmin bool `json:"needs_admin,omitempty"`
 }
 
 // ExpectedVersion is the version of a job that a change is based on.

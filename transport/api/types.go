@@ -277,6 +277,8 @@ type PutAnswer struct {
 	WaitingRuns []WaitingRuns `json:"waiting_runs,omitempty"`
 	// Warnings lists messages about likely mistakes, such as a task that no node can run.
 	Warnings []string `json:"warnings,omitempty"`
+	// Notes lists what a dry run could not check. Unlike warnings, they do not indicate a mistake.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // WaitingRuns counts the runs of a job that have not started.

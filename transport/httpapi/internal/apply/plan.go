@@ -44,6 +44,7 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, with
 	if err != nil {
 		return err
 	}
+	plan.Warnings = append(plan.Warnings, tried.Notes...)
 	plan.Changes, err = objectChanges(a.View(r), &command.request, &tried)
 	if err != nil {
 		return err

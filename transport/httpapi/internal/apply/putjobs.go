@@ -49,6 +49,9 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	if put.Empty() && (!dry || len(put.Deleting) == 0) {
 		return respond.BadRequest("the body has no job; send at least one")
 	}
+	if put.RightsOf != nil && !dry {
+		return respond.BadRequest("rights_of is only for a dry run: remove it, or use POST /v1/dry-run")
+	}
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error {
@@ -230,6 +233,9 @@ func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs,
 	jobs, err := a.preparePut(r, put)
 	if err == nil {
 		err = checkNothingDropped(a.View(r), author, jobs)
+	}
+	if err == nil && put.RightsOf != nil {
+		err = a.checkRightsOf(r, put, jobs)
 	}
 	if err != nil {
 		return nil, api.PutAnswer{}, err

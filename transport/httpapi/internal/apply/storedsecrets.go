@@ -13,7 +13,8 @@ import (
 // A caller that may only read can still plan. If its plan compared secrets, the caller could test guesses of a stored
 // secret. All secrets of such a request are therefore treated as masked.
 
-const secretsNotCompared = "secrets that are written into the files were not compared with the cluster, because these credentials cannot apply jobs"
+const secretsNotCompared = "values in the files that may be secret, such as the path of a receiver's URL, were not compared with the cluster, " +
+	"because these credentials cannot apply jobs"
 
 // withStoredSecrets returns a copy of a request whose receivers and defaults have their stored secrets in place of masks,
 // and whose receivers have the stored form of their events.
@@ -58,7 +59,7 @@ func keepJobSecrets(v *fsm.View, put *api.PutJobs, jobs []model.JobSpec, readOnl
 func hasInlineSecret(n model.Notify) bool { return n.Secret.String() == model.RedactedSecret }
 
 // hideSecretChanges removes from the response to a read-only caller which secrets of receivers differ. It adds a
-// warning if the request has secrets.
+// note if the request has secrets.
 func hideSecretChanges(v *fsm.View, sent *api.PutJobs, answer *api.PutAnswer) {
 	for i := range min(len(sent.Receivers), len(answer.Receivers)) {
 		spec, result := &sent.Receivers[i], &answer.Receivers[i]
@@ -77,6 +78,6 @@ func hideSecretChanges(v *fsm.View, sent *api.PutJobs, answer *api.PutAnswer) {
 	if slices.ContainsFunc(sent.Jobs, func(s model.JobSpec) bool { return slices.ContainsFunc(s.Notify, written) }) ||
 		slices.ContainsFunc(sent.Defaults, func(d model.NamespaceDefaults) bool { return slices.ContainsFunc(d.Notify, written) }) ||
 		slices.ContainsFunc(sent.Receivers, func(r model.ReceiverSpec) bool { return len(r.ChangesFrom(r.Redacted())) > 0 }) {
-		answer.Warnings = append(answer.Warnings, secretsNotCompared)
+		answer.Notes = append(answer.Notes, secretsNotCompared)
 	}
 }

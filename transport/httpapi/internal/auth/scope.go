@@ -2,6 +2,7 @@ package auth
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 
@@ -98,6 +99,27 @@ func (c *Caller) MayDeclare(v *fsm.View, put *api.PutJobs) error {
 		}
 	}
 	return nil
+}
+
+// AsApplier returns a copy of a request whose caller is the token with the given name. It is only for checking rights. An
+// admin gets an error if that token cannot apply jobs. Other callers may not learn which tokens exist, or which are admins, so
+// for them every name but that of a valid operator stands for an operator without namespaces.
+func (a *Guard) AsApplier(r *http.Request, name string) (*http.Request, error) {
+	c := &Caller{}
+	for t := range a.Store.Read().Tokens() {
+		if t.Name == name && t.Live(a.Clock()) {
+			c.present(t, false)
+		}
+	}
+	switch {
+	case !CallerOf(r).IsAdmin() && c.role != Appliers:
+		c.role, c.token = Appliers, &model.Token{Role: model.RoleOperator}
+	case c.token == nil:
+		return nil, respond.Forbidden(`there is no valid token %.128q: "rota token list" shows the tokens`, name)
+	case !c.IsApplier():
+		return nil, respond.Forbidden("%s cannot apply jobs: that requires an operator's token that was created with --as USER, or an admin's", c.Subject())
+	}
+	return r.WithContext(context.WithValue(r.Context(), callerKey{}, c)), nil
 }
 
 // IsApplier reports whether the caller may apply some jobs.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
@@ -46,11 +47,14 @@ func (f *File) FindCommits(ctx context.Context) (warnings []string) {
 		}
 	}
 	for i := range f.content.Sources {
-		f.content.Sources[i].Commit = commits[jobspec.Source{Name: f.content.Sources[i].File}.File()]
+		f.content.Sources[i].Commit = commits[fileOf(f.content.Sources[i])]
 	}
 	slices.Sort(warnings)
 	return warnings
 }
+
+// fileOf returns the path of the file that holds a job.
+func fileOf(source model.JobSource) string { return jobspec.Source{Name: source.File}.File() }
 
 // repositoryOf returns the top directory of the working tree that contains a file, and the file's path within it. Both
 // are empty if there is none.
@@ -75,7 +79,7 @@ func repositoryOf(name string) (root, path string) {
 func commitsIn(ctx context.Context, root string, names, commits map[string]string) error {
 	var paths, dirs []string
 	for path := range names {
-		paths, dirs = append(paths, path), append(dirs, filepath.Dir(path))
+		paths, dirs = append(paths, ":(literal)"+path), append(dirs, ":(literal)"+filepath.Dir(path))
 	}
 	slices.Sort(dirs)
 	tracked, err := git(ctx, root, append([]string{"ls-files", "-z", "--"}, paths...)...)
@@ -103,7 +107,7 @@ func commitsIn(ctx context.Context, root string, names, commits map[string]strin
 
 // git runs a command that only reads the repository, and returns its output without the final newline.
 func git(ctx context.Context, root string, args ...string) (string, error) {
-	options := []string{"-C", root, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
+	options := []string{"-C", root, "--no-optional-locks", "-c", "core.fsmonitor=false"}
 	cmd := exec.CommandContext(ctx, "git", append(options, args...)...)
 	var stderr strings.Builder
 	cmd.Stderr, cmd.WaitDelay = &stderr, time.Second

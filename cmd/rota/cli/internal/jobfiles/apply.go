@@ -34,8 +34,8 @@ shows the commit of each version that it creates.
 
 Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of one
 namespace; --all-namespaces and --prune-kinds widen it. Nothing is applied if the files have no job in
-that namespace, or if --prune would delete an object that a job in the files needs or that a subdirectory
-defines.`
+that namespace, if --prune would delete an object that a job in the files needs or that a subdirectory
+defines, or if a job of this Git repository would keep running in the namespace that it was moved from.`
 
 // applyFlags are the flags that affect the requests of an apply.
 type applyFlags struct {

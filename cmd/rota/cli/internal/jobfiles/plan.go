@@ -3,12 +3,14 @@ package jobfiles
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -25,6 +27,8 @@ type plan struct {
 	api.Plan
 	// DeletedDeclarations are the objects other than jobs that --prune would delete.
 	DeletedDeclarations []declaration `json:"deleted_declarations,omitempty"`
+	// Notes lists what the plan could not check. Unlike warnings, they do not indicate a mistake.
+	Notes []string `json:"notes,omitempty"`
 	// Omitted is the number of unchanged objects that --changes-only has left out.
 	Omitted int `json:"omitted,omitempty"`
 	// cluster names the cluster that the files were compared with.
@@ -37,14 +41,16 @@ const planHelp = `Show what "rota apply" would do with these files: the objects 
 Warnings describe the consequences, such as a run that a new schedule drops or repeats, another job that
 would fail, and the active runs and pauses that a deletion ends.
 
-Nothing is changed, and a viewer's token is enough. With such a token, the plan does not check your right
-to apply the files, and does not compare secrets that are written into them.
+Nothing is changed, and a viewer's token is enough. With such a token, the plan does not compare secrets
+that are written into the files, and does not check your right to apply them. --for-token checks the
+rights of the token that will apply them. Unless you are an admin, that must be an operator's token.
 
 The exit code is 0 if apply would change nothing, and 3 if it would change something. With
 --fail-on-warning, it is 1 if there is a warning.`
 
 func planCommand(a *app.App) *cobra.Command {
 	var shadow, changesOnly, markdown, failOnWarning bool
+	var forToken string
 	var prune pruneFlags
 	var vars jobfile.Variables
 	cmd := &cobra.Command{
@@ -52,7 +58,7 @@ func planCommand(a *app.App) *cobra.Command {
 		Short: "Show what applying job files would change",
 		Long:  planHelp,
 		Example: `  rota plan --changes-only jobs/
-  rota plan --markdown --fail-on-warning jobs/ > plan.md
+  rota plan --markdown --fail-on-warning --for-token ci-apply jobs/ > plan.md
   rota plan --recursive --prune --all-namespaces --prune-kinds all jobs/`,
 		Args: cobra.MinimumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
@@ -63,7 +69,7 @@ func planCommand(a *app.App) *cobra.Command {
 		},
 		RunE: withFiles(a, &vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
 			file.Shadow = shadow
-			p, err := makePlan(a, cmd, client, file, &prune)
+			p, err := makePlan(a, cmd, client, file, &prune, forToken)
 			if err != nil {
 				return err
 			}
@@ -80,6 +86,7 @@ func planCommand(a *app.App) *cobra.Command {
 	cmd.Flags().BoolVar(&changesOnly, "changes-only", false, "omit unchanged objects, and the next times of jobs whose schedules do not change")
 	cmd.Flags().BoolVar(&markdown, "markdown", false, "print the changes as Markdown, for a comment on a pull request")
 	cmd.Flags().BoolVar(&failOnWarning, "fail-on-warning", false, "exit with 1 if there is a warning")
+	cmd.Flags().StringVar(&forToken, "for-token", "", "fail if the token with this `NAME` could not apply the files")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	prune.add(cmd, `also show the jobs of the namespace that are in no file, which "rota apply --prune" deletes`)
 	vars.AddFlags(cmd)
@@ -90,6 +97,9 @@ func planCommand(a *app.App) *cobra.Command {
 // showPlan prints a plan, and returns errWouldApply if it has changes.
 func showPlan(a *app.App, cmd *cobra.Command, p *plan, markdown bool) error {
 	app.Warn(cmd.ErrOrStderr(), p.Warnings)
+	for _, note := range p.Notes {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Note:", render.Clean(note))
+	}
 	entries := p.entries(a.ChosenZone())
 	err := a.Show(cmd, p, func(w *app.Output) {
 		if markdown {
@@ -105,14 +115,16 @@ func showPlan(a *app.App, cmd *cobra.Command, p *plan, markdown bool) error {
 }
 
 // makePlan asks the cluster what an apply would change, and compares the changed jobs with their current versions.
-func makePlan(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, prune *pruneFlags) (*plan, error) {
+func makePlan(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, prune *pruneFlags, forToken string) (*plan, error) {
 	ctx := cmd.Context()
 	unwanted, err := findSurplus(ctx, a, client, file, prune)
 	if err != nil {
 		return nil, err
 	}
 	unwanted.noteSpared(a, cmd)
-	results, err := unwanted.send(ctx, file.Body(), client.DryRun)
+	body := file.Body()
+	body.RightsOf = unwanted.rightsOf(forToken)
+	results, err := unwanted.send(ctx, body, client.DryRun)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +139,7 @@ func makePlan(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.
 	for _, key := range unwanted.jobs {
 		made.Jobs = append(made.Jobs, api.PlannedJob{Job: key, Action: api.PlanDelete})
 	}
-	return &plan{Plan: made, DeletedDeclarations: unwanted.others, cluster: a.ClusterName(client)}, err
+	return &plan{Plan: made, Notes: results.Notes, DeletedDeclarations: unwanted.others, cluster: a.ClusterName(client)}, err
 }
 
 // changedSpecs returns the current specs of the jobs that a dry run would update.

@@ -153,6 +153,9 @@ func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
 	for _, warning := range p.Warnings {
 		lines = append(lines, "# warning: "+render.Clean(warning))
 	}
+	for _, note := range p.Notes {
+		lines = append(lines, "# note: "+render.Clean(note))
+	}
 	for _, e := range entries {
 		sign := strings.Replace(signs[e.action].sign, "~", "!", 1) // "!" is the sign of a change in the syntax of diffs
 		lines = append(lines, sign+" "+render.Clean(e.title))

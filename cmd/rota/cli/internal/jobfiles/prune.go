@@ -95,7 +95,7 @@ type surplus struct {
 }
 
 // findSurplus returns the objects that --prune deletes. It changes nothing, and returns an error if one of them is
-// defined in a subdirectory or is needed by a job of the files.
+// defined in a subdirectory or is needed by a job of the files, or if a moved job would run twice.
 func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobfile.File, flags *pruneFlags) (s surplus, err error) {
 	if !flags.on {
 		return s, nil
@@ -105,7 +105,7 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 		namespaces, listed = body.Namespaces(), api.AllNamespaces
 	}
 	if flags.covers(pruneJobs) {
-		if err := s.findJobs(ctx, client, body.Jobs, listed); err != nil {
+		if err := s.findJobs(ctx, client, file, listed); err != nil {
 			return s, err
 		}
 		if err := checkPrunedJobs(ctx, client, file, s.jobs); err != nil {
@@ -123,49 +123,23 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 
 // findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It spares a namespace in which the
 // files have no job, because its jobs probably come from other files.
-func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
-	keys, err := jobKeys(ctx, client, namespace)
+func (s *surplus) findJobs(ctx context.Context, client *api.Client, file *jobfile.File, namespace string) error {
+	keys, err := jobKeys(ctx, client, api.AllNamespaces)
 	if err != nil {
 		return err
 	}
-	keep, stored, covered := model.KeysOf(wanted), setOf(keys), namespacesOfJobs(wanted)
-	created := map[string]*model.JobSpec{}
-	for i := range wanted {
-		if !stored[wanted[i].Key()] {
-			created[wanted[i].Name] = &wanted[i]
-		}
-	}
-	var namesakes []model.JobKey
+	keep, covered := model.KeysOf(file.Jobs), namespacesOfJobs(file.Jobs)
 	for _, key := range keys {
-		if _, ok := slices.BinarySearch(covered, key.Namespace); !ok {
+		_, hasJobs := slices.BinarySearch(covered, key.Namespace)
+		switch {
+		case namespace != api.AllNamespaces && key.Namespace != namespace:
+		case !hasJobs:
 			s.spared = append(s.spared, key.Namespace)
-			if created[key.Name] != nil {
-				namesakes = append(namesakes, key)
-			}
-		} else if !keep[key] {
+		case !keep[key]:
 			s.jobs = append(s.jobs, key)
 		}
 	}
-	return s.warnOfMoves(ctx, client, namesakes, created)
-}
-
-// warnOfMoves warns if a new job has the name and the tasks of a spared job. The name alone means nothing, because other
-// teams use the same names.
-func (s *surplus) warnOfMoves(ctx context.Context, client *api.Client, namesakes []model.JobKey, created map[string]*model.JobSpec) error {
-	jobs, err := readJobs(ctx, client, namesakes)
-	sameWork := func(a, b model.Task) bool {
-		return a.Name == b.Name && a.Command == b.Command && slices.Equal(a.Args, b.Args)
-	}
-	var moved []string
-	for i := range jobs {
-		if twin := created[jobs[i].Name]; slices.EqualFunc(twin.Tasks, jobs[i].Spec.Tasks, sameWork) {
-			moved = append(moved, fmt.Sprintf("%s/%s (%s in the files)", jobs[i].Namespace, jobs[i].Name, twin.Key()))
-		}
-	}
-	if len(moved) > 0 {
-		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(moved))
-	}
-	return err
+	return s.checkMoves(ctx, client, file, keys, namespace == api.AllNamespaces)
 }
 
 // noteSpared names the namespaces that were not pruned. That is no warning, because it is normal in a shared cluster.

@@ -142,7 +142,7 @@ func checkPrunedDeclarations(ctx context.Context, file *jobfile.File, unwanted [
 
 // checkMayDelete refuses, before anything is applied, deletions that only an admin may make.
 func checkMayDelete(ctx context.Context, client *api.Client, unwanted []declaration) error {
-	at := slices.IndexFunc(unwanted, func(d declaration) bool { return d.Kind != declaredReceiver && d.Kind != model.DeclaredCalendar })
+	at := slices.IndexFunc(unwanted, declaration.needsAdmin)
 	if at < 0 {
 		return nil
 	}
@@ -151,6 +151,25 @@ func checkMayDelete(ctx context.Context, client *api.Client, unwanted []declarat
 		return fmt.Errorf("--prune would delete %s, which requires an admin; nothing was changed. Use an admin's token, or omit its kind from --prune-kinds", unwanted[at])
 	}
 	return err
+}
+
+// needsAdmin reports whether only an admin may delete objects of this kind.
+func (d declaration) needsAdmin() bool {
+	return d.Kind != declaredReceiver && d.Kind != model.DeclaredCalendar
+}
+
+// rightsOf returns the request to check that a token may apply the files and delete the surplus, or nil for no token.
+func (s *surplus) rightsOf(token string) *api.RightsCheck {
+	if token == "" {
+		return nil
+	}
+	check := &api.RightsCheck{Token: token, NeedsAdmin: slices.ContainsFunc(s.others, declaration.needsAdmin)}
+	for _, d := range s.others {
+		if d.Kind == declaredReceiver {
+			check.DeletingReceivers = append(check.DeletingReceivers, d.key())
+		}
+	}
+	return check
 }
 
 func setOf[T comparable](items []T) map[T]bool {
