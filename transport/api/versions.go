@@ -46,8 +46,8 @@ type VersionSource struct {
 	Form string `json:"form"`
 	// Text is the source text.
 	Text string `json:"text"`
-	// Verified is false if the block cannot be evaluated on its own, for example because it uses variables. The text is
-	// then only what the client sent with the spec.
+	// Verified is false if the block does not evaluate to the spec, for example because it uses variables or a default has changed.
+	// The text is then only what the client sent with the spec.
 	Verified bool `json:"verified"`
 }
 

@@ -36,11 +36,22 @@ func TestSourcesAreMaskedBeforeTheyAreStored(t *testing.T) {
 	if text := w.store.Read().Version(key("a"), 1).Source.Text; !strings.Contains(text, `secret = "(redacted)" }`) {
 		t.Errorf("stored: %s", text)
 	}
-	if got := get[api.VersionSource](w, "/v1/jobs/a/source"); got.Form != api.FormSpec || strings.Contains(got.Text, "hunter") {
+	if got := get[api.VersionSource](w, "/v1/jobs/a/source"); got.Form != api.FormBlock || got.Verified || strings.Contains(got.Text, "hunter") {
 		t.Errorf("of a block that does not match its spec: %+v", got)
 	}
 	put.Sources = append(put.Sources, put.Sources...)
 	wantError(t, w.call("PUT", "/v1/jobs", put), http.StatusBadRequest, api.CodeBadRequest, "2 sources for 1 jobs")
+}
+
+func TestSourceIsShownAfterADefaultHasChanged(t *testing.T) {
+	const text = "# Runbook: wiki/nightly\njob \"a\" {\n  task \"t\" {\n    driver  = \"shell\"\n    command = \"echo hi\"\n  }\n}\n"
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	old := model.JobSpec{Namespace: "default", Name: "a", Tasks: []model.Task{{Name: "t", Driver: model.DriverShell, Command: "echo hi"}}}
+	w.must(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: old, Source: &model.JobSource{Text: text}}}})
+	if got := get[api.VersionSource](w, "/v1/jobs/a/source"); got.Text != text || got.Verified {
+		t.Errorf("%+v", got)
+	}
 }
 
 func TestVersionsFromBeforeTheirFormat(t *testing.T) {

@@ -39,7 +39,7 @@ func TestCalendarOfFilesAndLists(t *testing.T) {
 	if err != nil || !cmp.Equal(got, []int{30, 8, 9, 10, 12}) {
 		t.Errorf("it runs on the days %v, %v", got, err)
 	}
-	if _, verified := CheckSource(content.Sources[0].Text, &content.Jobs[0]); !verified {
+	if !VerifySource(content.Sources[0].Text, &content.Jobs[0]) {
 		t.Error("the copy of the calendar makes the job differ from its block")
 	}
 	if _, diags := Decode([]Source{days}, Options{}); !strings.Contains(diags.Error(), "a server cannot read local files") {

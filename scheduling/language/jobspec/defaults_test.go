@@ -71,7 +71,7 @@ func TestDefaultsOfAFile(t *testing.T) {
 			got = append(got, n.Kind, n.On, n.User)
 		}
 		source := MaskSource(content.Sources[i].Text, job)
-		if _, verified := CheckSource(source, job); !verified || strings.Contains(source, "hidden-value") {
+		if !VerifySource(source, job) || strings.Contains(source, "hidden-value") {
 			t.Errorf("the source of %s is not verified, or has the secret:\n%s", job.Name, source)
 		}
 	}
@@ -119,12 +119,8 @@ job "j" {
 	if diff := cmp.Diff(map[string]string{"process": "30s", "container": "30s", "own": "1h0m0s"}, got); diff != "" {
 		t.Error(diff)
 	}
-	if _, verified := CheckSource(content.Sources[0].Text, job); !verified {
+	if !VerifySource(content.Sources[0].Text, job) {
 		t.Errorf("the source is not verified:\n%s", content.Sources[0].Text)
-	}
-	written := MaskSource(strings.TrimPrefix(content.Sources[0].Text, `defaults { stop_after = "30s" }`), job)
-	if plausible, _ := CheckSource(written, job.Redacted()); !plausible {
-		t.Errorf("the job could not have inherited stop_after from its namespace:\n%s", written)
 	}
 	if _, diags := Decode([]Source{{Name: "a.hcl", Bytes: []byte(`defaults { stop_after = "1s" }`)}}, Options{}); !diags.HasErrors() {
 		t.Error("a default below the minimum was accepted")
@@ -133,23 +129,8 @@ job "j" {
 
 func TestDefaultOverlapLeavesThatOfASchedule(t *testing.T) {
 	job := &model.JobSpec{Schedules: []model.Schedule{{Overlap: model.OverlapForbid}, {}}}
-	(&model.Defaults{Overlap: model.OverlapAllow}).Fill(job)
+	_ = (&model.Defaults{Overlap: model.OverlapAllow}).Fill(job)
 	if job.Overlap() != model.OverlapForbid || job.OverlapOf(&job.Schedules[1]) != model.OverlapAllow {
 		t.Errorf("%+v", job)
-	}
-}
-
-// TestSourceUnderDefaultsOfANamespace: the block is still shown, though it does not make the job by itself.
-func TestSourceUnderDefaultsOfANamespace(t *testing.T) {
-	const text = "job \"j\" {\n schedule { cron = \"@daily\" }\n task \"run\" { command = \"x\" }\n}\n"
-	content, _ := Decode([]Source{{Bytes: []byte(text)}}, Options{})
-	job := &content.Jobs[0]
-	(&model.Defaults{Timezone: "Europe/Berlin", User: "deploy", Overlap: "queue", Retry: model.Retry{Attempts: 2}}).Fill(job)
-	if plausible, verified := CheckSource(text, job); !plausible || verified {
-		t.Errorf("plausible %v, verified %v", plausible, verified)
-	}
-	job.Tasks[0].Command = "another"
-	if plausible, _ := CheckSource(text, job); plausible {
-		t.Error("the block of another job is plausible")
 	}
 }

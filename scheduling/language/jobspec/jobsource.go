@@ -165,14 +165,12 @@ func replaceRanges(text string, ranges []hcl.Range, with string) string {
 	return b.String() + text[done:]
 }
 
-// CheckSource compares a block that MaskSource has returned with the spec that it belongs to. The block is verified if
-// it evaluates to that spec, apart from secrets. It is only plausible if it belongs to that job but cannot be evaluated
-// alone, because it uses variables, local values or the defaults of its namespace. It is neither if the job was stored
-// without a default that the block would get now.
-func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
+// VerifySource reports whether a block that MaskSource has returned evaluates to the spec that it belongs to, apart from
+// secrets. That is not so if it uses variables, files or the defaults of its namespace, or if a default has changed since.
+func VerifySource(text string, spec *model.JobSpec) bool {
 	body := parseJobSource(text, spec.Name)
-	if body == nil || !spec.WithDefaults().SameDefinition(spec) {
-		return false, false
+	if body == nil {
+		return false
 	}
 	values, lists := secretRanges(body)
 	own := hclsyntax.Attributes{}
@@ -180,12 +178,12 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		maps.Copy(own, locals.Body.Attributes)
 	}
 	if len(lists) > 0 || usesDeclarations(body, own) {
-		return true, false
+		return false
 	}
 	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
 	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true, IsStored: AssumeStored})
 	if diags.HasErrors() || len(content.Jobs) != 1 {
-		return false, false
+		return false
 	}
 	got := content.Jobs[0].Redacted()
 	for i := range min(len(got.Notify), len(spec.Notify)) {
@@ -197,17 +195,7 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		got.Schedules[i].Calendar, got.Schedules[i].Pins = spec.Schedules[i].Calendar, spec.Schedules[i].Pins // the cluster adds these
 	}
 	got.AfterTimezone = cmp.Or(got.AfterTimezone, spec.AfterTimezone) // the cluster adds this too
-	if bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec)) {
-		return true, true
-	}
-	inherited := inheritedBy(got, spec)
-	for _, overlap := range []string{inherited.Overlap, ""} { // the policy may also be rota's own default
-		inherited.Overlap = overlap
-		filled := *got
-		inherited.Fill(&filled)
-		plausible = plausible || bytes.Equal(model.Marshal(filled.WithDefaults()), model.Marshal(spec))
-	}
-	return plausible, false
+	return bytes.Equal(model.Marshal(got.WithDefaults()), model.Marshal(spec))
 }
 
 // usesDeclarations reports whether a body refers to variables, files, or local values other than the job's own.

@@ -55,8 +55,8 @@ func TestMaskSource(t *testing.T) {
 			if strings.Contains(masked, "hunt") || !strings.Contains(masked, "// beside") || MaskSource(masked, spec) != masked {
 				t.Errorf("masked:\n%s", masked)
 			}
-			if plausible, verified := CheckSource(masked, spec); !plausible || verified != c.verified {
-				t.Errorf("plausible %t, verified %t:\n%s", plausible, verified, masked)
+			if verified := VerifySource(masked, spec); verified != c.verified {
+				t.Errorf("verified %t:\n%s", verified, masked)
 			}
 		})
 	}
@@ -68,17 +68,17 @@ func TestMaskSource(t *testing.T) {
 	}
 }
 
-func TestCheckSource(t *testing.T) {
+func TestVerifySource(t *testing.T) {
 	text, spec := decodeSource(t, jobAround(""))
-	for other, want := range map[string][2]bool{
-		text: {true, true},
-		strings.Replace(text, `"/bin/true"`, "var.command", 1): {true, false},
-		strings.Replace(text, "true", "false", 1):              {},
-		strings.Replace(text, `"a"`, `"b"`, 1):                 {},
-		"job {":                                                {},
+	for other, want := range map[string]bool{
+		text: true,
+		strings.Replace(text, `"/bin/true"`, "var.command", 1): false,
+		strings.Replace(text, "true", "false", 1):              false,
+		strings.Replace(text, `"a"`, `"b"`, 1):                 false,
+		"job {":                                                false,
 	} {
-		if plausible, verified := CheckSource(other, spec); [2]bool{plausible, verified} != want {
-			t.Errorf("plausible %t, verified %t:\n%s", plausible, verified, other)
+		if VerifySource(other, spec) != want {
+			t.Errorf("verified is not %t:\n%s", want, other)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func TestSourcesOfTheExamplesAreKept(t *testing.T) {
 		for i, source := range content.Sources {
 			var stored model.JobVersion
 			stored.SetSpec(content.Jobs[i].WithDefaults())
-			if plausible, _ := CheckSource(MaskSource(source.Text, stored.Spec()), stored.Spec()); !plausible && !bytes.Contains(file.Bytes, []byte(`dynamic "job"`)) {
+			if MaskSource(source.Text, stored.Spec()) == "" && !bytes.Contains(file.Bytes, []byte(`dynamic "job"`)) {
 				t.Errorf("%s: the block of %s is refused", file.Name, content.Jobs[i].Name)
 			}
 		}

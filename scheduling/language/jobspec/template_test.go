@@ -37,7 +37,7 @@ func TestTemplateEqualsWrittenTask(t *testing.T) {
 					t.Error(diff)
 				}
 				text := content.Sources[0].Text
-				if _, verified := CheckSource(text, want); !verified || strings.Contains(text, "unused") {
+				if !VerifySource(text, want) || strings.Contains(text, "unused") {
 					t.Errorf("the stored source is not the job with the templates that it uses:\n%s", text)
 				}
 			}

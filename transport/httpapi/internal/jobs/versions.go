@@ -70,14 +70,13 @@ func (a *API) GetSource(r *http.Request) (pipeline.Reader, error) {
 	})
 }
 
-// appliedBlock returns the block of a version, if it has one that its spec does not contradict. That is
-// checked here: an apply of thousands of jobs would take seconds for it.
+// appliedBlock returns the block from which a version was applied, if it is stored. The block is verified here, because an
+// apply of thousands of jobs would take seconds for that.
 func appliedBlock(v *model.JobVersion) (source api.VersionSource, ok bool) {
-	if v.Source != nil && v.Source.Text != "" {
-		source = api.VersionSource{Form: api.FormBlock, Text: v.Source.Text}
-		ok, source.Verified = jobspec.CheckSource(source.Text, v.Spec())
+	if v.Source == nil || v.Source.Text == "" {
+		return source, false
 	}
-	return source, ok
+	return api.VersionSource{Form: api.FormBlock, Text: v.Source.Text, Verified: jobspec.VerifySource(v.Source.Text, v.Spec())}, true
 }
 
 func printedSpec(v *model.JobVersion) (api.VersionSource, error) {

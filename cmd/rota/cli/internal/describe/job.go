@@ -30,7 +30,8 @@ func Silence(s *model.Silence, now time.Time) string {
 	return fmt.Sprintf("until %s%s, ID %s: %s", render.TimeWithAge(s.EndsAt, now), model.By(s.By), s.ID, cmp.Or(s.Reason, "no reason given"))
 }
 
-const unverifiedSource = `This is the text that the client sent. It depends on values that are not stored; "rota history JOB VERSION --spec" shows the job with those values.`
+const unverifiedSource = `This is the text that the client sent. It does not define the job by itself, ` +
+	`for example because it uses variables or a default has changed. "rota history JOB VERSION --spec" shows what runs.`
 
 // Source returns the text of a job for printing. Of its control characters only line ends and tabs take effect.
 func Source(cmd *cobra.Command, text string, verified bool) string {

@@ -59,7 +59,7 @@ function Diff({ diff }: { diff: JobDiff }) {
       {!diff.verified && (
         <Notice tone="info">
           {t(
-            "The source of a version uses variables, so it cannot be compared with the job's effective settings. The attributes below are the effective settings.",
+            "The source of a version does not define the job by itself. The attributes below are the effective settings.",
           )}
         </Notice>
       )}
