@@ -121,7 +121,7 @@ func TestValidate(t *testing.T) {
 		{"follows itself", func(s *model.JobSpec) { s.After = []string{s.Name} }, `after: the job cannot follow itself`},
 		{"follows a path", func(s *model.JobSpec) { s.After = []string{"../x"} }, `after: "../x"`},
 		{"a negative run timeout", func(s *model.JobSpec) { s.Timeout = -1 }, `timeout: `},
-		{"a megabyte of description", func(s *model.JobSpec) { s.Description = strings.Repeat("x", model.MaxSpecBytes) }, "job: its content takes"},
+		{"a megabyte of description", func(s *model.JobSpec) { s.Description = strings.Repeat("x", model.MaxSpecBytes) }, "job: a job may take at most"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := spec("j", 1, task("a"), task("b", "a"), task("c", "b"))

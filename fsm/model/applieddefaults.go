@@ -62,8 +62,8 @@ func (s *JobSpec) editableCopy() *JobSpec {
 // which may be nil. It ignores secrets, because comparing them would let a caller test guesses.
 func (s *JobSpec) ResultsFrom(written *JobSpec, namespace *NamespaceDefaults) bool {
 	filled := *written
-	if namespace != nil {
-		namespace.Fill(&filled)
+	if namespace != nil && namespace.Fill(&filled) != nil {
+		return false
 	}
 	return s.Redacted().SameDefinition(filled.WithDefaults().Redacted())
 }

@@ -215,5 +215,6 @@ func Unmarshal(b []byte, v any) error {
 // EnvelopeBytes is the size of a log entry without its command.
 const EnvelopeBytes = 6
 
-// EntryBytes returns the size of the log entry for a command. It must not exceed MaxCommandBytes.
-func EntryBytes(command any) int { return EnvelopeBytes + encodedBytes(command) }
+// EntryBytes returns the size of the log entry for a command. It stops counting beyond MaxCommandBytes, which an entry
+// must not exceed.
+func EntryBytes(command any) int { return EnvelopeBytes + SizeUpTo(command, MaxCommandBytes) }

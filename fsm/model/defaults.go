@@ -47,7 +47,35 @@ func (d *Defaults) Empty() bool {
 }
 
 // Fill sets the job's unset fields to the defaults. It does not modify the job's existing slices, which may be shared.
-func (d *Defaults) Fill(s *JobSpec) {
+// If the copies of Env alone would make the job too large, Fill changes nothing and returns [JobTooLarge].
+func (d *Defaults) Fill(s *JobSpec) *FieldError {
+	if d.inheritedEnvBytes(s) > MaxSpecBytes {
+		return JobTooLarge()
+	}
+	d.fill(s)
+	return nil
+}
+
+// inheritedEnvBytes returns a lower bound on the bytes that Env adds to the tasks of a job.
+func (d *Defaults) inheritedEnvBytes(s *JobSpec) (total int) {
+	const framing = 2 // the lengths of a name and a value
+	perTask := 0
+	for name, value := range d.Env {
+		perTask += framing + len(name) + len(value)
+	}
+	for i := range s.Tasks {
+		if !s.Tasks[i].DriverKind().Process {
+			continue
+		}
+		total += perTask
+		for name := range s.Tasks[i].Env {
+			total -= len(d.Env[name])
+		}
+	}
+	return total
+}
+
+func (d *Defaults) fill(s *JobSpec) {
 	s.Schedules, s.Tasks = slices.Clone(s.Schedules), slices.Clone(s.Tasks)
 	s.History = s.History.Or(d.History)
 	// A policy of the job would come before those of its schedules, for runs that none of them starts.
@@ -83,8 +111,7 @@ func (d *Defaults) Fill(s *JobSpec) {
 func (d *Defaults) KeptBy(stored *JobSpec) *Defaults {
 	isKept := func(one Defaults) bool {
 		filled := *stored
-		one.Fill(&filled)
-		return filled.SameDefinition(stored)
+		return one.Fill(&filled) == nil && filled.SameDefinition(stored)
 	}
 	kept := *d
 	for field, value := range reflect.ValueOf(&kept).Elem().Fields() {
@@ -137,7 +164,7 @@ func (d *Defaults) Sample() *JobSpec {
 		Namespace: DefaultNamespace, Name: "defaults", ExpectedDuration: Day,
 		Schedules: []Schedule{{Cron: "@daily"}}, Tasks: []Task{{Name: "t", Command: "t"}},
 	}
-	d.Fill(s)
+	d.fill(s)
 	s.Notify = d.Notify // also those without an event
 	return s
 }

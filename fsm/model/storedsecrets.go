@@ -98,8 +98,9 @@ func withoutMask(text string) string {
 func (d *Defaults) WithoutInherited(stored *JobSpec) *JobSpec {
 	bare := *stored
 	bare.Notify = stored.NotifyOf(true)
-	filled := bare
-	d.Fill(&filled)
+	filled, withoutEnv := bare, *d
+	withoutEnv.Env = nil
+	withoutEnv.fill(&filled)
 	if len(bare.Notify) < len(stored.Notify) && bytes.Equal(Marshal(filled.Notify), Marshal(stored.Notify)) {
 		return &bare
 	}

@@ -56,7 +56,10 @@ func (s *JobSpec) Validate() []*FieldError { return s.ValidateWithin(MaxSpecByte
 // within MaxSpecBytes, the job is not encoded again.
 func (s *JobSpec) ValidateWithin(bytes int) []*FieldError {
 	if bytes > MaxSpecBytes {
-		bytes = encodedBytes(s)
+		bytes = SizeUpTo(s, MaxSpecBytes)
+	}
+	if bytes > MaxSpecBytes {
+		return []*FieldError{JobTooLarge()} // the other checks would take time in proportion to the size
 	}
 	return s.validate(&validator{enters: true, parses: true, checkName: CheckName}, bytes)
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // LogBytes returns the size that the request takes in a log entry. At most model.MaxCommandBytes can be applied at
-// once.
+// once, and LogBytes stops counting beyond that.
 func (p *PutJobs) LogBytes() int {
 	put := model.PutJobs{At: math.MaxInt64, Jobs: make([]model.PutJob, len(p.Jobs))}
 	for i := range p.Jobs {
@@ -41,8 +41,8 @@ func (p *PutJobs) Command(jobs *model.PutJobs) (model.Opcode, any) {
 
 // CheckSize returns an error if the request is too large to be applied at once.
 func (p *PutJobs) CheckSize() error {
-	if n := p.LogBytes(); n > model.MaxCommandBytes {
-		return fmt.Errorf("these jobs take %d bytes, at most %d can be applied at once: apply them in several parts", n, model.MaxCommandBytes)
+	if p.LogBytes() > model.MaxCommandBytes {
+		return fmt.Errorf("at most %d bytes can be applied at once, and these jobs take more: apply them in several parts", model.MaxCommandBytes)
 	}
 	return nil
 }

@@ -116,7 +116,7 @@ func TestPutJobsRefuses(t *testing.T) {
 		{"circle", `{"jobs":[{"name":"a","after":["b"],"tasks":[{"name":"t","driver":"noop"}]},{"name":"b","after":["a"],"tasks":[{"name":"t","driver":"noop"}]}]}`,
 			json, 422, api.CodeInvalid, "wait for each other"},
 		{"large job", `{"jobs":[{"name":"a","description":"` + strings.Repeat("x", model.MaxSpecBytes) + `","tasks":[{"name":"t","driver":"noop"}]}]}`,
-			json, 422, api.CodeInvalid, "job a: job: its content takes"},
+			json, 422, api.CodeInvalid, "job a: job: a job may take at most"},
 		{"large entry", many, json, 413, api.CodeTooLarge, "bytes"},
 		{"large body", strings.Repeat(" ", pipeline.MaxBody+1), json, 413, api.CodeTooLarge, "larger than"},
 		{"large file", strings.Repeat(" ", pipeline.MaxBody+1), nil, 413, api.CodeTooLarge, "larger than"},

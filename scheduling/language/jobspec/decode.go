@@ -95,6 +95,8 @@ type decoder struct {
 	files     []file // those whose syntax is right
 	content   Content
 	jobs      int                             // job blocks so far, the wrong ones too
+	jobBytes  int                             // the stored size of the jobs so far
+	textBytes int                             // the size of their source texts
 	seen      map[model.JobKey]hcl.Range      // headers of the jobs so far
 	declared  map[string]map[string]hcl.Range // headers of the other objects, by kind and name
 	readFile  func(source, path string) ([]byte, error)
@@ -262,8 +264,9 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	file, forget := d.enterJob(file, block)
 	defer forget()
 	j := decodeJob(file, block, d.namespace)
-	if !defaults.Empty() {
-		defaults.Fill(&j.spec)
+	if j.isTooLarge() || !defaults.Empty() && defaults.Fill(&j.spec) != nil {
+		d.refuseLargeJob(block.DefRange)
+		return
 	}
 	j.validate(d)
 	if d.report.diags.HasErrors() {
@@ -274,12 +277,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 		return
 	}
 	d.content.Jobs = append(d.content.Jobs, j.spec)
-	source := sourceOf(file.src, block)
-	source.Text = j.withTemplates(source.Text)
-	if source.Text != "" && defaults.text != "" {
-		source.Text = defaults.text + "\n" + source.Text
-	}
-	d.content.Sources = append(d.content.Sources, source)
+	d.content.Sources = append(d.content.Sources, d.sourceOfJob(j, block, defaults))
 	d.notePools(j)
 }
 

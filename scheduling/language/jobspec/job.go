@@ -27,6 +27,8 @@ type jobBlock struct {
 	noOutputCopy bool
 	taskEnv      map[string]string
 	taskShell    string
+	// taskBytes is the size of the tasks so far.
+	taskBytes int
 }
 
 // decodeJob reads a job block. What is wrong in it is reported.
@@ -76,6 +78,9 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 	}
 	j.failIfIncomplete("task", "param")
 	j.decodeBlocks()
+	if j.isTooLarge() {
+		return j
+	}
 	if j.failed["expected_duration"] || slices.ContainsFunc(j.tasks, func(t *taskBlock) bool { return t.failed["on_idle"] }) {
 		j.spec.ExpectedDuration = model.Day // so that the event slow is not reported as impossible
 	}
@@ -88,6 +93,9 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 
 func (j *jobBlock) decodeBlocks() {
 	for _, inner := range j.blocks {
+		if j.isTooLarge() {
+			return
+		}
 		switch inner.Type {
 		case "locals", templateBlock: // see enterJob
 		case "history":

@@ -40,6 +40,30 @@ func sourceOf(src []byte, block *hcl.Block) model.JobSource {
 	return source
 }
 
+// sourceOfJob returns the source of a job, after the defaults of its file and the shared templates that it uses. Each job
+// has its own copy of those, so the text is omitted if it is too large to be stored, or if the texts together are.
+func (d *decoder) sourceOfJob(j *jobBlock, block *hcl.Block, defaults *fileDefaults) model.JobSource {
+	source := sourceOf(j.src, block)
+	var parts []string
+	if defaults.text != "" {
+		parts = append(parts, defaults.text)
+	}
+	for _, t := range j.templates {
+		parts = append(parts, t.text)
+	}
+	parts = append(parts, source.Text)
+	size := len(parts) - 1
+	for _, part := range parts {
+		size += len(part)
+	}
+	source.Text = ""
+	if !slices.Contains(parts, "") && size <= min(model.MaxSourceText, MaxTotalBytes-d.textBytes) {
+		source.Text = strings.Join(parts, "\n")
+		d.textBytes += size
+	}
+	return source
+}
+
 // MaskSource returns the block of a job with everything masked that [model.JobSpec.Redacted] hides: the expressions
 // that produce secrets, and comments that repeat or assign a secret. It returns "" if it cannot be sure that all
 // secrets are masked. The text may be untrusted.

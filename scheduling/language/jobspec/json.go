@@ -132,7 +132,11 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
 	filled := spec.WithDefaults()
-	broken := slices.Concat(filled.WithoutMasks().Validate(), CheckJob(filled), d.unlessStored(spec, Refusals(filled)))
+	size, fits := d.countBytes(filled, at)
+	if !fits {
+		return
+	}
+	broken := slices.Concat(filled.WithoutMasks().ValidateWithin(size), CheckJob(filled), d.unlessStored(spec, Refusals(filled)))
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -51,14 +51,19 @@ func (m *memory) exceeded() bool {
 	return m.limit > 0 && m.kept+m.deferred+m.tasks*taskTokens+m.generated*generatedTokens > m.limit
 }
 
-// refuse reports that the limit is exceeded at a place. Only the first call has an effect.
-func (m *memory) refuse(report *reporter, at hcl.Range, advice string) {
+// stop reports an exceeded limit, after which no further job is decoded. Only the first call has an effect.
+func (m *memory) stop(report *reporter, at hcl.Range, summary, format string, args ...any) {
 	if !m.reported {
-		report.errorf(at, filesTooLarge, "A node holds at most %d words and symbols of a request at one time, and that is exceeded here. "+
-			"The largest block counts, as do all variables, local values and defaults, %d for each task, and %d for each generated block. %s",
-			m.limit, taskTokens, generatedTokens, advice)
+		report.errorf(at, summary, format, args...)
 	}
 	m.reported = true
+}
+
+// refuse reports that Limits.HeldTokens is exceeded at a place.
+func (m *memory) refuse(report *reporter, at hcl.Range, advice string) {
+	m.stop(report, at, filesTooLarge, "A node holds at most %d words and symbols of a request at one time, and that is exceeded here. "+
+		"The largest block counts, as do all variables, local values and defaults, %d for each task, and %d for each generated block. %s",
+		m.limit, taskTokens, generatedTokens, advice)
 }
 
 // checkTokens applies the limits that need no parsing, and decides whether the sources are parsed in sections.

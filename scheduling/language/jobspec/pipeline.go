@@ -101,7 +101,7 @@ func (j *jobBlock) inherit(f *taskBlock, task *model.Task) {
 	if task.DriverKind().Shell && input.Shebang(task.Command) == nil {
 		task.Shell = cmp.Or(task.Shell, j.taskShell)
 	}
-	if task.DriverKind().Process && len(j.taskEnv) > 0 && j.env.charge(len(j.taskEnv)*nodeCost, f.header) {
+	if task.DriverKind().Process && len(j.taskEnv) > 0 {
 		merged := maps.Clone(j.taskEnv)
 		maps.Copy(merged, task.Env)
 		task.Env = merged

@@ -49,6 +49,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	}
 	j.spec.Tasks = append(j.spec.Tasks, task)
 	j.tasks = append(j.tasks, f)
+	j.taskBytes += model.SizeUpTo(&j.spec.Tasks[len(j.spec.Tasks)-1], maxTaskBytes)
 }
 
 func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {

@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 )
 
@@ -23,6 +22,8 @@ const (
 type taskTemplate struct {
 	block *hclsyntax.Block
 	src   []byte
+	// text is the block as written, for the sources of the jobs.
+	text string
 	// shared is true for a template outside any job.
 	shared bool
 }
@@ -43,7 +44,7 @@ func (e *env) declareTemplates(src []byte, body *hclsyntax.Body, shared bool) (n
 			e.report.errorf(block.DefRange(), "Too many task templates", "Use at most %d task templates in one call.", maxDeclared)
 			break
 		}
-		e.templates[name], names = &taskTemplate{block, src, shared}, append(names, name)
+		e.templates[name], names = &taskTemplate{block, src, sourceOf(src, block.AsHCLBlock()).Text, shared}, append(names, name)
 		e.report.distinct = true
 		static := *block.Body
 		static.Blocks = slices.DeleteFunc(slices.Clone(static.Blocks), func(b *hclsyntax.Block) bool { return b.Type == dynamicType })
@@ -145,16 +146,4 @@ func (f *fields) nameTask(from int) {
 			d.Detail += usedBy + place(f.header) + "."
 		}
 	}
-}
-
-// withTemplates returns the source of the job after the shared templates that it uses, or "" if that is too large.
-func (j *jobBlock) withTemplates(source string) string {
-	for _, t := range slices.Backward(j.templates) {
-		text := sourceOf(t.src, t.block.AsHCLBlock()).Text
-		if source == "" || text == "" || len(text)+len(source) >= model.MaxSourceText {
-			return ""
-		}
-		source = text + "\n" + source
-	}
-	return source
 }

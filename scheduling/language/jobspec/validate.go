@@ -23,10 +23,14 @@ func (j *jobBlock) validate(d *decoder) {
 	j.dropDuplicateTasks()
 	j.checkReferences()
 	filled := j.spec.WithDefaults()
+	size, fits := d.countBytes(filled, j.header)
+	if !fits {
+		return
+	}
 	for i, s := range j.schedules {
 		s.compile(filled.Key(), &filled.Schedules[i])
 	}
-	broken := append(filled.WithoutMasks().Validate(), checkLibraries(&j.spec)...)
+	broken := append(filled.WithoutMasks().ValidateWithin(size), checkLibraries(&j.spec)...)
 	isValid := len(broken) == 0
 	if broken = append(broken, d.unlessStored(&j.spec, refusalsInHCL(filled))...); len(broken) > 0 {
 		owners := j.owners()

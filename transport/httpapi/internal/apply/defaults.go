@@ -3,6 +3,7 @@ package apply
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -16,6 +17,7 @@ import (
 // those are added.
 func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpec, error) {
 	jobs, sent, edited := slices.Clone(put.Jobs), defaultsByNamespace(put), editedKeys(put, model.KindJob)
+	total := 0
 	for i := range jobs {
 		d := cmp.Or(sent[jobs[i].Namespace], v.Defaults(jobs[i].Namespace))
 		if key := jobs[i].Key(); edited[key] && sent[key.Namespace] == nil {
@@ -24,7 +26,9 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 		if d != nil {
 			own := d.Defaults
 			own.Notify = nil
-			own.Fill(&jobs[i])
+			if err := own.Fill(&jobs[i]); err != nil {
+				return nil, fmt.Errorf("%w: job %s with the defaults of its namespace: %s", model.ErrTooLarge, jobs[i].Key(), err.Message)
+			}
 		}
 		if c.IsApplier() { // any other caller only plans, and has been checked by MayPlan
 			if err := c.MayApplyJob(&jobs[i]); err != nil {
@@ -32,7 +36,14 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 			}
 		}
 		if d != nil {
-			d.Fill(&jobs[i])
+			rest := d.Defaults
+			rest.Env = nil
+			_ = rest.Fill(&jobs[i]) // only Env can make it fail
+			total += model.SizeUpTo(&jobs[i], model.MaxCommandBytes)
+		}
+		if total > model.MaxCommandBytes {
+			return nil, fmt.Errorf("%w: at most %d bytes can be applied at once, and the jobs up to %s take more with the defaults of their namespaces: "+
+				"apply them in several parts, or make the defaults smaller", model.ErrTooLarge, model.MaxCommandBytes, jobs[i].Key())
 		}
 		jobs[i] = *jobs[i].WithDefaults()
 	}

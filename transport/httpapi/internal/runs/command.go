@@ -130,7 +130,8 @@ func jobOfCommand(key model.JobKey, body *api.RunCommand, defaults *model.Namesp
 	}
 	spec := &model.JobSpec{Namespace: key.Namespace, Name: key.Name, Tasks: []model.Task{task}}
 	if defaults != nil {
-		(&model.Defaults{User: defaults.User, Timeout: defaults.Timeout, Env: defaults.Env, StopAfter: defaults.StopAfter}).Fill(spec)
+		inherited := model.Defaults{User: defaults.User, Timeout: defaults.Timeout, Env: defaults.Env, StopAfter: defaults.StopAfter}
+		_ = inherited.Fill(spec) // valid defaults fit into one task
 	}
 	spec.Tasks[0].StopAfter = cmp.Or(spec.Tasks[0].StopAfter, commandStopAfter)
 	if len(users) > 0 {

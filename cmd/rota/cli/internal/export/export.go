@@ -34,7 +34,7 @@ func New(declarations jobprint.File, jobs []api.Job, defaults []model.NamespaceD
 		}
 		if d := byNamespace[spec.Namespace]; d != nil {
 			filled := *spec
-			if d.Fill(&filled); !bytes.Equal(model.Marshal(&filled), model.Marshal(spec)) {
+			if d.Fill(&filled) != nil || !bytes.Equal(model.Marshal(&filled), model.Marshal(spec)) {
 				c.outdated = append(c.outdated, job.Key().String())
 			}
 			if !slices.ContainsFunc(spec.Notify, func(n model.Notify) bool { return n.Secret == model.RedactedSecret }) {

@@ -56,8 +56,11 @@ func New(files api.PutJobs, o Options) (*Trial, error) {
 			continue
 		}
 		t.supplied[spec.Name] = spec
-		if defaults >= 0 {
-			files.Defaults[defaults].Fill(spec)
+		if defaults < 0 {
+			continue
+		}
+		if err := files.Defaults[defaults].Fill(spec); err != nil {
+			return nil, fmt.Errorf("job %s with the defaults of its namespace: %s", spec.Key(), err.Message)
 		}
 	}
 	if err := t.addStubs(o.Stubs, o.Failures); err != nil {

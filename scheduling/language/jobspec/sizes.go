@@ -1,0 +1,38 @@
+package jobspec
+
+import (
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Defaults, templates, dynamic blocks and local values let a small file describe gigabytes of jobs. The decoder therefore
+// measures each task and each job as it is made, and stops at the first one that exceeds a limit of the cluster.
+
+// maxTaskBytes is the size of a job's tasks at which decoding stops. It exceeds model.MaxSpecBytes because the tasks are not
+// in their final form yet.
+const maxTaskBytes = 2 * model.MaxSpecBytes
+
+func (j *jobBlock) isTooLarge() bool { return j.taskBytes > maxTaskBytes }
+
+func (d *decoder) refuseLargeJob(at hcl.Range) {
+	problem := model.JobTooLarge()
+	d.env.memory.stop(d.report, at, problem.Summary, "%s", sentence(problem.Message))
+}
+
+// countBytes returns the stored size of a job, and adds it to the total. It returns false after it has reported that the job
+// or the total is too large.
+func (d *decoder) countBytes(spec *model.JobSpec, at hcl.Range) (size int, fits bool) {
+	size = model.SizeUpTo(spec, model.MaxSpecBytes)
+	d.jobBytes += size
+	switch {
+	case size > model.MaxSpecBytes:
+		d.refuseLargeJob(at)
+	case d.jobBytes > model.MaxCommandBytes:
+		d.env.memory.stop(d.report, at, "Jobs too large", "At most %d bytes can be applied at once, and the jobs up to this one take more, "+
+			"including their copies of defaults and templates. Apply them in several parts.", model.MaxCommandBytes)
+	default:
+		return size, true
+	}
+	return size, false
+}
