@@ -12,7 +12,7 @@ import (
 // Every table must be shown or hidden on purpose. This fails for a new table whose rows Visible does not know.
 func TestVisibleKnowsEveryTable(t *testing.T) {
 	ofCluster := []table{tableSettings, tableNodes, tablePools, tableScaling, tableNotifyStats, tableAudit}
-	forAdmins := []table{tableTokens, tableStaged, tableSignOuts, tableEventCursor}
+	forAdmins := []table{tableTokens, tableStaged, tableSignOuts, tableEventCursor, tableKeyPages}
 	l := newLab(t)
 	for _, rt := range rowTypes {
 		row := filled(rt.fresh())

@@ -148,8 +148,13 @@ func (v *View) SealCallback(callback *Callback) (err error) {
 // OutputKey returns the key with which a node encrypts the exact output of a task until it has reported that output. It
 // returns nil if the cluster has no value key.
 func (v *View) OutputKey(job model.JobKey, task string) []byte {
+	return v.DeriveKey("output of " + job.Namespace + "/" + job.Name + "/" + task)
+}
+
+// DeriveKey returns the cluster's secret key for a purpose, or nil if the cluster has no value key.
+func (v *View) DeriveKey(purpose string) []byte {
 	if v.sealer == nil {
 		return nil
 	}
-	return v.sealer.Derive(v.Settings().ValueKeys, "output of "+job.Namespace+"/"+job.Name+"/"+task)
+	return v.sealer.Derive(v.Settings().ValueKeys, purpose)
 }

@@ -81,6 +81,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpRunCommand:        func() any { return new(RunCommand) },
 	model.OpSetNodeLabels:     func() any { return new(SetNodeLabels) },
 	model.OpRecordMissedTimes: func() any { return new(RecordMissedTimes) },
+	model.OpForgetKeys:        func() any { return new(ForgetKeys) },
 	model.OpEraseHistory:      func() any { return new(EraseHistory) },
 	model.OpDismissFailures:   func() any { return new(DismissFailures) },
 

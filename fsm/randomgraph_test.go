@@ -19,6 +19,9 @@ func (a *author) changeRun(v *View) (model.Opcode, any) {
 		}
 		return model.OpUpdateWaitingRuns, cmd
 	}
+	if n == 3 && v.index%7 == 0 {
+		return model.OpForgetKeys, ForgetKeys{At: a.now, Namespace: "default", Keep: model.Duration(minute)}
+	}
 	if f := First(v.FollowerGaps()); f == nil && n == 0 && v.index%3 == 0 {
 		return model.OpRecordMissedTimes, RecordMissedTimes{At: a.now, Job: key("a"), Upstream: "b"}
 	} else if f != nil && n < 2 {

@@ -52,6 +52,8 @@ type StartRun struct {
 	Part *PlannedPart `codec:"pt,omitempty"`
 	// Basis is as in [RetryRun].
 	Basis *RedoBasis `codec:"ba,omitempty"`
+	// Key is the idempotency key of the request, if it has one. It requires FeatureLastingKeys.
+	Key *StartKey `codec:"ik,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -79,7 +81,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if cmd.Version != 0 && cmd.Version != job.Version {
 		return nil, model.Reason("job_changed").Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
-	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd), c.checkBasis(cmd.Job, cmd.Basis)); err != nil {
+	if err := cmp.Or(checkNotAdHoc(job), c.checkRoomForRun(cmd), c.checkBasis(cmd.Job, cmd.Basis), c.checkKeyUnused(cmd)); err != nil {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
@@ -95,7 +97,10 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 			return nil, fmt.Errorf("%w: another run of job %s for %s is queued or active: repeat the request when it has ended",
 				model.ErrConflict, cmd.Job, run.For.Seconds())
 		}
-		return run, startPart(c, run, cmd.Part, func() { linkToTime(c, run, cmd) })
+		return run, startPart(c, run, cmd.Part, func() {
+			rememberKey(c, cmd)
+			linkToTime(c, run, cmd)
+		})
 	}
 	if cmd.NotBefore != 0 {
 		err = c.delay(run, cmd.NotBefore)
@@ -109,6 +114,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if old != nil {
 		last = forgetRefused(c, old)
 	}
+	rememberKey(c, cmd)
 	linkToTime(c, run, cmd)
 	createRun(c, run, spec, last)
 	if err := refuseUnknownSuccess(run); err != nil {

@@ -213,6 +213,9 @@ func runCases() []scaleCase {
 			s.must(model.OpDeleteJob, DeleteJob{At: s.now, Job: key("b")})
 			s.put(follower("b", "a"))
 		})},
+		{op: model.OpForgetKeys, name: "most", command: fixed(ForgetKeys{At: later.Add(2 * model.Day), Namespace: "default", Keep: model.Day}),
+			indivisible: "a namespace has fewer pages than the budget has rows",
+			state:       noJobs.then(func(s *scaledLab) { s.fillKeys(s.of(model.MaxKeys)) })},
 		{op: model.OpDateSuccesses, name: "followers", repeat: true, command: undatedSuccesses, state: noJobs.then(func(s *scaledLab) {
 			s.put(overlapping())
 			s.putJobs(s.of(manyFollowers/10), func(_ int, job *model.JobSpec) { job.After, job.AfterWhen = []string{"a"}, model.AfterSameDay })

@@ -155,6 +155,7 @@ var dispatch = makeDispatch(
 	def(model.OpDecideQueuedTime, "decide_queued_time", applyDecideQueuedTime),
 	def(model.OpUpdateWaitingRuns, "update_waiting_runs", applyUpdateWaitingRuns),
 	def(model.OpRecordMissedTimes, "record_missed_times", applyRecordMissedTimes),
+	def(model.OpForgetKeys, "forget_keys", applyForgetKeys),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

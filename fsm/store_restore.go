@@ -181,6 +181,7 @@ func (s *restoration) finish() {
 		s.change.put(tableProblems, new(*cond))
 	}
 	s.restoreSignOuts()
+	s.restoreKeys()
 	s.restoreSecrets()
 	s.restoreExecutors()
 	s.restoreAudit()

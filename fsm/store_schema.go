@@ -56,6 +56,7 @@ const (
 	tableJobGenerations // app: the jobIds that have changed
 	tableProblems       // kind, namespace, subject: a problem that has lasted and not ended
 	tableTaskSuccesses  // job, task, params: the times of its latest successes
+	tableKeyPages       // namespace, number: idempotency keys
 
 	tableCount
 )
@@ -247,6 +248,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.CountOf(appCount, func(e *model.Executor) []byte { return rowkey.Job(e.Key()) })),
 	tableOf(tableJobGenerations, "job_generations", storage.IndexOf(indexID, func(g *model.JobGenerations) []byte { return rowkey.Job(g.App) })),
 	taskSuccessesLayout(),
+	tableOf(tableKeyPages, "key_pages", storage.IndexOf(indexID, func(p *model.KeyPage) []byte { return keyPageKey(p.Namespace, p.Number) })),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

@@ -82,6 +82,7 @@ var rowTypes = []rowType{
 	{141, tableEventCursor, func() any { return new(eventCursor) }},
 	{150, tableProblems, func() any { return new(model.Condition) }},
 	{160, tableTaskSuccesses, func() any { return new(taskSuccess) }},
+	{170, tableKeyPages, func() any { return new(model.KeyPage) }},
 }
 
 type snapshot struct {

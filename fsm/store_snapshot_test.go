@@ -72,6 +72,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.declareApp("app", 1)
 	l.must(model.OpNoteConditions, NoteConditions{At: l.now, Raised: []model.Condition{{Event: model.EventDiskFull, Subject: "n1"}}})
 	l.putRow(tableJobGenerations, &model.JobGenerations{App: key("app"), Changed: []model.JobGeneration{{Key: 1 << 63, Generation: 1}}})
+	l.putRow(tableKeyPages, (&model.KeyPage{Namespace: "default"}).With(model.KeyUse{At: l.now}))
 	l.putRow(tableTaskSuccesses, &taskSuccess{Namespace: "default", Job: "job-1", Task: "a", Params: []byte{1}, For: l.now})
 	snap, err := l.store.Snapshot()
 	if err != nil {

@@ -133,6 +133,7 @@ const (
 	OpDecideQueuedTime  Opcode = 501 // the leader, for a time of a heal that has earlier work
 	OpUpdateWaitingRuns Opcode = 510 // the leader, for runs that have not started when their job changes
 	OpRecordMissedTimes Opcode = 520 // the leader, for the successes that have not reached a follower
+	OpForgetKeys        Opcode = 530 // the pruning loop, for expired idempotency keys
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

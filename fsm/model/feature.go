@@ -492,6 +492,8 @@ const (
 	// FeatureRestoredUndone counts the times that a restore has skipped or cancelled as not done, and archives the runs that a
 	// forced restore removes before they have started.
 	FeatureRestoredUndone Feature = 12
+	// FeatureLastingKeys remembers idempotency keys after their runs have left memory.
+	FeatureLastingKeys Feature = 12
 	// FeatureFollowerGaps records the periods in which successes have not reached a follower.
 	FeatureFollowerGaps Feature = 12
 	// FeatureNodeRecovery ends a failure when its unfinished work has succeeded on each node.

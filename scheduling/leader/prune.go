@@ -35,6 +35,7 @@ func (l *Leader) pruneHistory(ctx context.Context) error {
 		l.countRows(ctx)
 		l.pruneJobs(ctx, l.overdue(&quiet), false)
 		l.forgetDeleted(ctx, model.MaxDeletedJobs)
+		l.forgetKeys(ctx)
 		l.forgetNodes(ctx, &nodes)
 		if now := time.Now(); now.After(searchWorkers) && l.forgetLeftWorkers(ctx, keepWorkers) {
 			searchWorkers = now.Add(searchEvery)
@@ -105,6 +106,22 @@ func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
 	if excess := len(jobs) - keep; excess > 0 {
 		l.Logger.Warn("too many deleted jobs are kept; permanently removing the versions and outcomes of the oldest ones", "jobs", excess, "kept", keep)
 		l.pruneJobs(ctx, jobs[:excess], true)
+	}
+}
+
+// keySlack is how long the oldest key of a namespace stays after it has expired, so that keys are removed in batches.
+const keySlack = model.Duration(10 * time.Minute)
+
+// forgetKeys removes the idempotency keys that have expired.
+func (l *Leader) forgetKeys(ctx context.Context) {
+	v, done := l.Store.Read(), ""
+	now := l.Clock.NowIn(v)
+	for page := range v.KeyPages("") {
+		if page.Namespace != done && v.ExpiredKeys(page, now, model.KeyLifetime+keySlack) > 0 {
+			done = page.Namespace
+			l.commit(ctx, model.OpForgetKeys, fsm.ForgetKeys{At: now, Namespace: done, Keep: model.KeyLifetime},
+				"cannot remove expired idempotency keys; trying again in a minute", "namespace", done)
+		}
 	}
 }
 

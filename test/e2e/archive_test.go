@@ -265,3 +265,23 @@ func TestAScheduledBackupBringsBackTheArchive(t *testing.T) {
 	p.expect(0, "Archived", "status", id)
 	p.expect(0, "^OK[^\n]*\n", "health")
 }
+
+func TestAnIdempotencyKeyOutlastsMemory(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{Nodes: 1})
+	p, charges := past{t, c, c.Nodes[0]}, filepath.Join(t.TempDir(), "charges")
+	job := fmt.Sprintf("job \"invoice\" {\n history { runs = 1 }\n task \"t\" {\n driver = \"shell\"\n command = \"echo $ROTA_RUN_ID >> %s\"\n }\n}", charges)
+	if r := c.StartCLI(p.n, job, "apply", "-").Wait(); r.Code != 0 {
+		t.Fatalf("%+v", r)
+	}
+	first := strings.TrimSpace(p.expect(0, "", "run", "invoice", "--idempotency-key", "42", "--wait", "-q"))
+	for range 3 {
+		p.expect(0, "", "run", "invoice", "--wait")
+	}
+	p.expect(0, `"archived": true`, "status", first, "-o", "json")
+	p.expect(0, first+".*succeeded", "run", "invoice", "--idempotency-key", "42", "--wait")
+	p.expect(2, "different request", "run", "invoice", "--idempotency-key", "42", "--in", "1h")
+	if text, _ := os.ReadFile(charges); strings.Count(string(text), "\n") != 4 {
+		t.Errorf("the runs are:\n%s", text)
+	}
+}

@@ -187,7 +187,7 @@ var parameters = map[string]parameter{
 	"year":         {0, "The year, from 1971 to 2198. Defaults to the current year."},
 
 	api.HeaderFilename:     {"", "The name of the job file to use in diagnostics, percent-encoded."},
-	runs.IdempotencyHeader: {"", "A key of at most 256 bytes that makes the request safe to repeat. A request with the same key returns the same run, or is refused if it has other parameters."},
+	runs.IdempotencyHeader: {"", "A key of at most 256 bytes that makes the request safe to repeat. A request with the same key returns the same run for at least a day, or is refused if it differs."},
 	events.LastEventHeader: {"", "The id of the last event that the client received. The stream continues from there."},
 }
 

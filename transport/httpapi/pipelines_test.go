@@ -114,7 +114,7 @@ func TestDelayedRun(t *testing.T) {
 	if due := start.Add(model.Duration(2 * time.Hour)); run.WakeAt != due || run.Time != due || !run.Cause.Is(model.CauseDelayed) {
 		t.Errorf("got %+v", run)
 	}
-	if again := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2026-01-01"}, runs.IdempotencyHeader, "k"), http.StatusCreated); again.ID != run.ID {
+	if again := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2h"}, runs.IdempotencyHeader, "k"), http.StatusCreated); again.ID != run.ID {
 		t.Errorf("the repeated request has started run %s", again.ID)
 	}
 	if changes := events.Changes(before, w.store.Read()); len(changes) != 1 || changes[0].Run == nil {

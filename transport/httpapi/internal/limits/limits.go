@@ -4,6 +4,8 @@ package limits
 import (
 	"errors"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // ReadStall is how long a client may take no further piece of an answer.
@@ -30,6 +32,7 @@ type Limits struct {
 	Beat                  time.Duration // between signs of life in an event stream
 	EventPause            time.Duration // between looks for events
 	Propose               time.Duration
+	Keys                  int           // idempotency keys of one namespace
 	Release               time.Duration // for a manual run to be let go
 	Stall                 time.Duration // for which a client may take nothing of an answer
 }
@@ -43,6 +46,7 @@ func Default() *Limits {
 		Pace: 100 * time.Millisecond, Recheck: time.Second,
 		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,
 		Propose: 10 * time.Second, Release: 30 * time.Second, Stall: ReadStall,
+		Keys: model.MaxKeys,
 	}
 }
 

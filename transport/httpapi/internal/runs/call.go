@@ -122,9 +122,9 @@ func (a *API) serveGitEvent(w http.ResponseWriter, r *http.Request, key model.Jo
 	if reason := body.whyIgnored(spec.CallTrigger()); reason != "" {
 		return a.ignoreEvent(w, r, body, api.Called{Job: key, Ignored: reason, Warnings: stateWarnings(job)})
 	}
-	runKey, earlier := body.git.runKey(v, job)
-	if earlier != nil {
-		return a.ignoreEvent(w, r, body, repeatOf(key, earlier.ID))
+	runKey, earlier := a.keyOfEvent(v, job, body.git)
+	if earlier != "" {
+		return a.ignoreEvent(w, r, body, repeatOf(key, earlier))
 	}
 	if body.deletesRef() {
 		body.event[deletedParam] = json.RawMessage("true") // only GitHub sends this field

@@ -96,24 +96,23 @@ func (b *callBody) whyIgnored(trigger *model.Trigger) string {
 	return ""
 }
 
-// runKey returns the idempotency key for a new run of the event, or else the run that the delivery repeats. An event
+// keyOfEvent returns the idempotency key for a new run of an event, and the ID of the run that the delivery repeats, if any. An event
 // runs again only if its last run has failed or was refused, and nothing has superseded that run. Each such run has a key
 // of its own, which concurrent deliveries derive alike.
-func (e *gitEvent) runKey(v *fsm.View, job *model.Job) (key string, repeated *model.Run) {
+func (a *API) keyOfEvent(v *fsm.View, job *model.Job, e *gitEvent) (key, repeated string) {
 	var last *model.Run
 	for n := 0; ; n++ {
 		key = fmt.Sprintf("\x00%s %d", e.digest, n) // no header can contain a zero byte
-		id, _ := manualRunID(job, key, true, 0)     // it fails only for a long key
-		run := v.Run(id)
-		if run == nil {
+		earlier := a.runOfKey(v, job, key, true)
+		if earlier.id == "" {
 			break
 		}
-		last = run
+		last, repeated = earlier.run, earlier.id
 	}
-	if last == nil || (last.State == model.RunFailed || last.Refused()) && !isSuperseded(v, last) {
-		return key, nil
+	if last != nil && (last.State == model.RunFailed || last.Refused()) && !isSuperseded(v, last) {
+		return key, ""
 	}
-	return "", last
+	return key, repeated
 }
 
 // isSuperseded reports whether a call or a person has started a later run that has done, or may still do, any work.

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -37,15 +38,15 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 	return nil
 }
 
-// isForTimeOf reports whether the request would have given a run its run.time, if it had been made when that run was created. A
-// request without a time fits any run.
-func (req *runRequest) isForTimeOf(v *fsm.View, run *model.Run) bool {
-	if req.runTime == "" || v.Spec(run) == nil {
-		return true
-	}
-	then, cmd := runRequest{runTime: req.runTime}, fsm.StartRun{At: run.CreatedAt, Job: run.JobKey(), Version: run.Version}
-	if then.setTimes(v, &cmd) != nil {
+// hasTimesOf reports whether the request would have given a run its start and its run.time, if it had been made when that run
+// was created.
+func (req *runRequest) hasTimesOf(v *fsm.View, run *model.Run) bool {
+	then, cmd := runRequest{runTime: req.runTime, startAt: req.startAt}, fsm.StartRun{At: run.CreatedAt, Job: run.JobKey(), Version: run.Version}
+	switch {
+	case then.setTimes(v, &cmd) != nil || cmd.NotBefore != run.NotBefore:
 		return false
+	case cmd.Time == 0:
+		return run.RunTime() == cmp.Or(cmd.NotBefore, cmd.At).WholeSeconds()
 	}
 	return cmd.Time == run.RunTime() || cmd.Time == run.FireTime() || cmd.Time < run.RunTime() && run.RunTime() < then.dayEnd
 }

@@ -2,15 +2,11 @@ package runs
 
 import (
 	"cmp"
-	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math"
 	"net/http"
-	"slices"
-
-	"github.com/oklog/ulid/v2"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -21,12 +17,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
-
-// IdempotencyHeader makes a repeat of POST run safe: the same key gives the same
-// run, for as long as the run is kept.
-const IdempotencyHeader = "Idempotency-Key"
-
-const maxIdempotencyKey = 256
 
 // StartRun serves POST /v1/jobs/{name}/run.
 func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
@@ -92,6 +82,8 @@ type runRequest struct {
 	part *partRequest
 	// key is the idempotency key. If it is empty, awaitRun takes it from the header.
 	key string
+	// refusedAt is the time of an earlier request with the same key, if its run was refused.
+	refusedAt model.Time
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -128,9 +120,12 @@ type startedRun struct {
 	repeated bool
 	// warnings is set only for an ad hoc command.
 	warnings []string
+	// archive is a view that has the run, if that has left memory.
+	archive *fsm.View
 }
 
 func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error {
+	v = cmp.Or(s.archive, v)
 	row, _ := runOf(v, v, s.Run, false)
 	explainTasks(v, &row)
 	row.Repeated, row.Warnings = s.repeated, s.warnings
@@ -140,6 +135,9 @@ func (s startedRun) answer(w http.ResponseWriter, v *fsm.View, status int) error
 // awaitRun starts a run and returns it once it is known not to be refused.
 func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) (startedRun, error) {
 	request.key = cmp.Or(request.key, r.Header.Get(IdempotencyHeader))
+	if earlier, err := a.recallRun(&request, params); err != nil || earlier.repeated {
+		return earlier, err
+	}
 	cmd, index, err := a.proposeRun(r, request, params)
 	if err != nil {
 		return startedRun{}, err
@@ -165,51 +163,6 @@ func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) 
 	return started, refusal(v, run)
 }
 
-// checkSameRequest refuses a request that has the idempotency key of a run, but asks for other work. The error quotes no
-// value, because the caller may not be allowed to read the run.
-func checkSameRequest(v *fsm.View, run *model.Run, cmd *runRequest, params paramSource) error {
-	reused := func(how string) error {
-		return fmt.Errorf("%w: the idempotency key belongs to run %s, which %s: use a new key to start another run", model.ErrInvalid, run.ID, how)
-	}
-	if run.RetryOf != cmd.RetryOf {
-		return reused("was started by another kind of request")
-	}
-	if cmd.RetryOf != "" { // its params come from the run that it repeats
-		return nil
-	}
-	if !cmd.nodes.Equal(run.Selection.Chosen()) {
-		return reused("is for other nodes")
-	}
-	if !cmd.part.isThatOf(run) {
-		return reused("is for other tasks")
-	}
-	if !cmd.isForTimeOf(v, run) {
-		return reused("is for another time")
-	}
-	run, err := v.OpenRun(run)
-	if err != nil {
-		return err
-	}
-	spec := v.Spec(run)
-	given, err := params(spec)
-	if err != nil {
-		return err
-	}
-	wanted, err := spec.ResolveParams(given)
-	if err != nil {
-		return reused("has other params")
-	}
-	actual := run.ExactParams()
-	for i := range spec.Params {
-		name := spec.Params[i].Name
-		_, isGiven := given[name]
-		if (isGiven || !slices.Contains(run.Defaulted, name)) && wanted[name] != actual[name] {
-			return reused(fmt.Sprintf("has another value for the param %q", name))
-		}
-	}
-	return nil
-}
-
 const (
 	// versionRaces is how often a run is proposed again because its job was changed
 	// between the check of its params and the log.
@@ -233,7 +186,7 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		if err != nil {
 			return nil, 0, err
 		}
-		if err := v.SealStart(cmd); err != nil {
+		if err := cmp.Or(request.addKey(v, cmd, a.Limits.Keys), v.SealStart(cmd)); err != nil {
 			return nil, 0, err
 		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
@@ -324,29 +277,4 @@ func refusal(v *fsm.View, run *model.Run) error {
 		return fmt.Errorf("%w: job %s was paused before run %s could start", model.ErrConflict, run.JobKey(), run.ID)
 	}
 	return nil
-}
-
-// manualRunID returns the identity of a manual run of a job, nil if there is none.
-// With an idempotency key it is a function of the key, so that the log itself
-// refuses to make it twice, and of the job's making: a job that was deleted and
-// applied anew has forgotten its runs, and none of the new ones may be taken for
-// an old one, by a report that comes late or by an attempt's key.
-func manualRunID(job *model.Job, key string, call bool, at model.Time) (string, error) {
-	if len(key) > maxIdempotencyKey {
-		return "", respond.BadRequest("%s has %d bytes; at most %d", IdempotencyHeader, len(key), maxIdempotencyKey)
-	}
-	var id ulid.ULID
-	if key != "" && job != nil {
-		if call {
-			key = "\x00" + key // no header has that: a caller cannot take the key of a person's run
-		}
-		sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%d\x00%s", job.Namespace, job.Name, job.CreateIndex, key))
-		copy(id[:], sum[:])
-		return id.String(), nil
-	}
-	if err := id.SetTime(ulid.Timestamp(at.Time())); err != nil {
-		return "", fmt.Errorf("cluster time %s: %w", at, err)
-	}
-	_, _ = rand.Read(id[6:]) // it never fails
-	return id.String(), nil
 }
