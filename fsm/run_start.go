@@ -52,6 +52,8 @@ type StartRun struct {
 	Part *PlannedPart `codec:"pt,omitempty"`
 	// Basis is as in [RetryRun].
 	Basis *RedoBasis `codec:"ba,omitempty"`
+	// Queue makes the run wait for an active run that it would otherwise replace. It requires FeatureQueuedRequests.
+	Queue bool `codec:"qu,omitempty"`
 	// Key is the idempotency key of the request, if it has one. It requires FeatureLastingKeys.
 	Key *StartKey `codec:"ik,omitempty"`
 }
@@ -159,6 +161,9 @@ func newRequestedRun(c *change, cmd *StartRun, job *model.Job, spec *model.JobSp
 	run.Side, run.Again = c.startsSideRun(cmd, spec), cmd.Again && c.supports(model.FeatureWholeLoads)
 	if c.holdsCall(cmd) && run.OverlapPolicy().Skips {
 		run.Overlap = model.OverlapQueue // otherwise the first held run would keep out all others
+	}
+	if cmd.Queue && run.OverlapPolicy().Replaces {
+		run.Overlap = model.OverlapQueue
 	}
 	c.setStarter(run, c.starterOf(cmd))
 	c.inheritRequesters(run, cmp.Or(cmd.RetryOf, cmd.Upstream))

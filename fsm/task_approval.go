@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
@@ -84,6 +85,23 @@ func (v *View) whyNoApproval(run *model.Run, rt *model.RunTask) string {
 	return "its turn has not come yet"
 }
 
+// withHosts records the hosts that the question of an approval lists, in place of those of an earlier question. hosts may be nil.
+func withHosts(c *change, run *model.Run, task string, hosts *model.ApprovedHosts) *model.Run {
+	if hosts == nil && run.Hosts == nil {
+		return run
+	}
+	r := *c.Run(run.ID)
+	r.Hosts = slices.DeleteFunc(slices.Clone(r.Hosts), func(old *model.ApprovedHosts) bool { return old.Task == task })
+	if hosts != nil {
+		r.Hosts = append(r.Hosts, hosts)
+	}
+	if len(r.Hosts) == 0 {
+		r.Hosts = nil
+	}
+	c.putRun(&r)
+	return &r
+}
+
 // notifyApproval tells the receivers that a task has begun to wait for a decision.
 func notifyApproval(c *change, run *model.Run, s *model.Shard, at model.Time) {
 	if !c.subscribed(run.JobKey(), model.EventApproval) {
@@ -95,6 +113,7 @@ func notifyApproval(c *change, run *model.Run, s *model.Shard, at model.Time) {
 	e.Reason, e.Until = s.Wait.Message, s.Wait.Until
 	if c.supports(model.FeatureApprovers) {
 		e.Approval = ApprovalRequest(&c.View, run, c.taskOf(run, s.Task))
+		e.Approval.Hosts = e.Approval.Hosts[:min(len(e.Approval.Hosts), model.MaxRunNodes)]
 	}
 	identifyEvent(e, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), rowkey.Number(run.CreateIndex))
 	notifyReceivers(c, e)

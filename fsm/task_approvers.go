@@ -54,6 +54,11 @@ func ApprovalRequest(v *View, run *model.Run, t *model.Task) *model.ApprovalRequ
 		}
 		request.Params[p.Name] = model.Abridged(run.Params[p.Name], maxRequestParam)
 	}
+	for _, hosts := range run.Hosts {
+		if hosts.Task == t.Name {
+			request.Hosts, request.HostCount = hosts.Names, new(len(hosts.Names))
+		}
+	}
 	return request
 }
 

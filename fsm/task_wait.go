@@ -58,6 +58,8 @@ type WaitDecision struct {
 	Gate string `codec:"g,omitempty"`
 	// SameParams is set if the call has the parameters of its earlier child, and some of them are sealed.
 	SameParams bool `codec:"sp,omitempty"`
+	// Hosts are the hosts that an approval asks about. It requires FeatureApprovedHosts.
+	Hosts *model.ApprovedHosts `codec:"h,omitempty"`
 }
 
 // DecisionOn returns a decision about a shard in its current state.
@@ -152,7 +154,7 @@ func decideOutcomeOfWait(c *change, run *model.Run, old *model.Shard, d *WaitDec
 		s.Wait = &w
 		c.putShard(&s)
 		if w.Kind == model.WaitApproval {
-			notifyApproval(c, run, &s, at)
+			notifyApproval(c, withHosts(c, run, s.Task, d.Hosts), &s, at)
 		}
 	case d.Action == WaitSucceed && w.Kind == model.WaitRun:
 		endWait(c, old, model.AttemptSucceeded, d.Text, at)

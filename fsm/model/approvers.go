@@ -1,6 +1,7 @@
 package model
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -54,10 +55,40 @@ type ApprovalRequest struct {
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
 	// Nodes is set if the run is limited to some nodes.
 	Nodes *NodeSelection `codec:"n,omitempty" json:"nodes,omitempty"`
+	// Hosts lists the only hosts that the tasks after the approval can work on, if they are per_node tasks or the run is
+	// limited to some nodes. An alert has at most 256 of them.
+	Hosts []string `codec:"h,omitempty" json:"hosts,omitempty"`
+	// HostCount is the number of those hosts. It is omitted if the tasks may run on any node.
+	HostCount *int `codec:"hc,omitempty" json:"host_count,omitempty"`
 	// Approvers lists the people, tokens and groups that may decide. If it is omitted, every operator of the namespace may.
 	Approvers []string `codec:"a,omitempty" json:"approvers,omitempty"`
 	// ExcludeStarter is true if nobody in requested_by may approve.
 	ExcludeStarter bool `codec:"x,omitempty" json:"exclude_starter,omitempty"`
+}
+
+// HostsText returns the number of hosts and their names, or "" if the tasks may run on any node.
+func (r *ApprovalRequest) HostsText() string {
+	if r == nil || r.HostCount == nil {
+		return ""
+	}
+	if len(r.Hosts) < *r.HostCount {
+		return fmt.Sprintf("%d (%s, …)", *r.HostCount, strings.Join(r.Hosts, ", "))
+	}
+	return strings.TrimSuffix(fmt.Sprintf("%d (%s)", *r.HostCount, strings.Join(r.Hosts, ", ")), " ()")
+}
+
+// ApprovedHosts lists the hosts that the tasks after an approval may work on.
+type ApprovedHosts struct {
+	// Task is the name of the approval.
+	Task string `codec:"t"`
+	// Names is sorted.
+	Names []string `codec:"n,omitempty"`
+}
+
+// Has reports whether a node is listed.
+func (h *ApprovedHosts) Has(name string) bool {
+	_, found := slices.BinarySearch(h.Names, name)
+	return found
 }
 
 func (v *validator) approvers(path string, t *Task) {

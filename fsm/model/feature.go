@@ -492,6 +492,10 @@ const (
 	// FeatureRestoredUndone counts the times that a restore has skipped or cancelled as not done, and archives the runs that a
 	// forced restore removes before they have started.
 	FeatureRestoredUndone Feature = 12
+	// FeatureApprovedHosts fixes the hosts of the tasks after an approval when it is asked.
+	FeatureApprovedHosts Feature = 12
+	// FeatureQueuedRequests lets a requested run wait for an active run that it would otherwise replace.
+	FeatureQueuedRequests Feature = 12
 	// FeatureLastingKeys remembers idempotency keys after their runs have left memory.
 	FeatureLastingKeys Feature = 12
 	// FeatureFollowerGaps records the periods in which successes have not reached a follower.

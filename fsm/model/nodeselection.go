@@ -31,6 +31,11 @@ func (s *RunSelection) Requires(job, task, node string) bool {
 	return s != nil && slices.Contains(s.Names, node) && !slices.Contains(s.Unsuited[StepName(job, task)], node)
 }
 
+// Limits reports whether a task must run on the selected nodes. s may be nil.
+func (s *RunSelection) Limits(job, task string) bool {
+	return s != nil && !slices.Contains(s.Elsewhere, StepName(job, task))
+}
+
 // MaxStepsElsewhere is the maximum length of [RunSelection.Elsewhere], and of [RunSelection.Unsuited].
 const MaxStepsElsewhere = 100
 

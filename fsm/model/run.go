@@ -205,6 +205,8 @@ type Run struct {
 	Premature bool `codec:"pm,omitempty" json:"premature,omitempty"`
 	// Renewed lists the approvals that are asked again while tasks after them keep their results.
 	Renewed []string `codec:"rn,omitempty" json:"-"`
+	// Hosts has the hosts that each approval has listed when it was last asked.
+	Hosts []*ApprovedHosts `codec:"aho,omitempty" json:"-"`
 	// Moved is the amount by which a calendar has moved run.time; see [Run.OriginalTime].
 	Moved Duration `codec:"mv,omitempty" json:"-"`
 	// HasSensitive is set if values of the run may come from a sensitive task, of its own job or of another one.

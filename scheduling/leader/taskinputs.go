@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/scheduling/leader/awaited"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -125,6 +126,9 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 	default:
 		d.Text, err = in.Text("message", in.task.Message)
 		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
+		if v.Settings().Supports(model.FeatureApprovedHosts) {
+			d.Hosts = placement.HostsToApprove(v, run, s.Task)
+		}
 	}
 	if err != nil {
 		d = decision(s, fsm.WaitFail, "%s", in.mask(err.Error()))

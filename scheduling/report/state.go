@@ -25,6 +25,8 @@ type State struct {
 	ProblemsOf func(model.JobKey) []api.Problem
 	// NoLeaderSince is unset while the answering node knows a leader.
 	NoLeaderSince model.Time
+	// SignInGroups are the groups of the server's oidc block.
+	SignInGroups []string
 	// Archive has the records that have left memory. It may be nil.
 	Archive *archive.Archive
 	// Language is "zh" for explanations, and for the notes of heals and backfills, in Simplified Chinese. Any other value means English.

@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/needs"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -44,7 +45,7 @@ func (e *explanation) waits(r *model.Run) {
 		task = s.Task
 	}
 	if len(approvals) > 0 && !r.Cancelling {
-		e.suggest("To decide: rota approve %s %s, or rota reject %[1]s %[2]s", r.ID, approvals[0].Task)
+		e.suggestDecision(r, approvals[0].Task)
 	}
 	all := slices.Concat(approvals, others)
 	for _, s := range all[:min(len(all), maxWaits)] {
@@ -97,6 +98,17 @@ func (e *explanation) showsWaitingCall(rt *model.RunTask) bool {
 		}
 	}
 	return false
+}
+
+// suggestDecision says how to decide about an approval, or that nobody can.
+func (e *explanation) suggestDecision(r *model.Run, task string) {
+	missing := needs.MissingApprovers(e.state.View, e.state.Now, e.state.SignInGroups, r, task)
+	if missing == nil {
+		e.suggest("To decide: rota approve %s %s, or rota reject %[1]s %[2]s", r.ID, task)
+		return
+	}
+	e.line("Nobody can approve task %s: no token or sign-in group that may decide matches %s", task, model.Few(missing, maxWaits))
+	e.suggest("Create a token for an approver, or correct the job and stop this run: rota cancel %s", r.ID)
 }
 
 // otherRun explains the run that a task has called or waits for. Its suggestion is taken over if there is none yet,

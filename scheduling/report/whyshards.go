@@ -18,7 +18,7 @@ func OmittedNodes(v *fsm.View, run *model.Run, task *model.RunTask) (groups []mo
 		switch {
 		case o.Status != "":
 			kind = model.CauseDrained
-		case o.Unmet != "":
+		case o.Unmet != "", o.Unapproved:
 			kind = model.CauseConstraint
 		}
 		names := o.Nodes[:min(len(o.Nodes), model.MaxRunNodes)]
@@ -31,6 +31,8 @@ func describeOmission(l translation.Locale, reason needs.OmissionReason) string 
 	switch {
 	case reason.Status != "":
 		return l.Text("the node is out of service (%s)", l.Word(string(reason.Status)))
+	case reason.Unapproved:
+		return l.Text("the node was not among the hosts of the approval")
 	case reason.Unmet != "":
 		return l.Text("the node had a shard in an earlier run, but no longer matches: %s", reason.Unmet)
 	}

@@ -75,6 +75,7 @@ func (a *Agent) open(ctx context.Context) error {
 		return errors.Join(err, http.Close())
 	}
 	a.monitor = &health.Monitor{Store: a.store, Cluster: a.cluster, Clock: a.clock.Now, NodeName: a.self.Name, Waiting: a.waiting, Blocked: a.floorProblem}
+	a.monitor.SignInGroups = a.cfg.OIDC.GroupNames()
 	a.openWeb(http)
 	return nil
 }

@@ -45,7 +45,8 @@ func TestAJobStandsForItsOnlyCandidate(t *testing.T) {
 		{"cancel", []model.Run{{ID: "next", State: model.RunPending, ScheduledAt: at(1e9)}, running, failed}, 0, "Run one of"},
 		{"cancel", []model.Run{running, busy}, 1, "name one by its ID: one (running"},
 		{"cancel", []model.Run{failed}, 1, "job data/load has no recent run that is active"},
-		{"approve", []model.Run{busy, running}, 0, "of run one "},
+		{"approve", []model.Run{busy, running}, 1, `nothing was approved: check the run, and then run "rota approve one `},
+		{"reject", []model.Run{busy, running}, 0, "of run one "},
 		{"retry", []model.Run{failed, fixed, {ID: "old", State: model.RunFailed}}, 0, "Run bad of"},
 		{"retry", []model.Run{failed, fixed, other}, 1, "other (failed"},
 	} {

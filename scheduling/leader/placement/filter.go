@@ -44,6 +44,9 @@ const needsPodman = "podman"
 // needsCapacity is the result of unmet for a node that is too small for another task in the workspace.
 const needsCapacity = "capacity"
 
+// needsApproval is the result of unmet for a node that an approval has not listed.
+const needsApproval = "approval"
+
 // whyUnmet explains why a node does not pass the constraints filter.
 func (r *Rules) whyUnmet(n *candidate) string {
 	switch unmet := r.unmet(n); unmet {
@@ -51,6 +54,8 @@ func (r *Rules) whyUnmet(n *candidate) string {
 		return "invalid constraint: " + unmet
 	case needsPodman:
 		return "podman is not available"
+	case needsApproval:
+		return "it was not among the hosts of the approval"
 	case needsCapacity:
 		return fmt.Sprintf("its capacity is less than the weight %d of another task in the workspace", r.minCapacity)
 	default:
@@ -70,6 +75,8 @@ func (r *Rules) whyNoneMeets(all []*candidate) string {
 		return r.whyUnmet(all[0])
 	case unmet == needsPodman:
 		lack = "can run podman"
+	case unmet == needsApproval:
+		lack = "was among the hosts of the approval"
 	case unmet == needsCapacity:
 		lack = fmt.Sprintf("has a capacity of %d", r.minCapacity)
 	case isLabel && isEqual && value != "":
@@ -96,6 +103,9 @@ func (r *Rules) unmet(n *candidate) string {
 	}
 	if n.node.Capacity < r.minCapacity {
 		return needsCapacity
+	}
+	if !isListedByAll(r.approved, n.node) {
+		return needsApproval
 	}
 	return ""
 }

@@ -29,6 +29,8 @@ type Rules struct {
 	minCapacity int
 	// selection is set if the constraints include those of a run's selection.
 	selection *model.RunSelection
+	// approved holds the hosts of each approval before the task. A node must be in all of these lists.
+	approved []*model.ApprovedHosts
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }
@@ -125,6 +127,8 @@ type RuleBook struct {
 	compiled map[bookKey]compiledRules
 	// narrowed holds the rules of the runs that have a selection of nodes.
 	narrowed map[narrowedKey]*Rules
+	// approved holds the rules of the tasks that an approval may have limited to some hosts.
+	approved map[approvedKey]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
 	// of a run, and their shards, come one after the other.
 	last        versionKey
@@ -162,7 +166,7 @@ type bookKey struct {
 
 // NewRuleBook returns a book without rules.
 func NewRuleBook() *RuleBook {
-	return &RuleBook{compiled: map[bookKey]compiledRules{}, narrowed: map[narrowedKey]*Rules{}}
+	return &RuleBook{compiled: map[bookKey]compiledRules{}, narrowed: map[narrowedKey]*Rules{}, approved: map[approvedKey]*Rules{}}
 }
 
 // Of returns the rules of a task in one version of its job. Tasks without requirements of their own share the rules of
@@ -175,10 +179,13 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 // unless it chooses the node of a workspace. It still goes to a selected node, because the run lists the node as its own.
 func (b *RuleBook) OfShard(v *fsm.View, run *model.Run, s *model.Shard) *Rules {
 	rules := b.lookUp(v, bookKey{ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}, s.Opener && !s.InWorkspace})
-	if rules == nil || !isLimited(v, run, s) {
-		return rules
+	if rules == nil {
+		return nil
 	}
-	return b.narrow(rules, run.Selection)
+	if isLimited(v, run, s) {
+		rules = b.narrow(rules, run.Selection)
+	}
+	return b.withinApprovals(rules, v, run, s)
 }
 
 func (b *RuleBook) lookUp(v *fsm.View, key bookKey) *Rules {

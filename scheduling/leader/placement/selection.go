@@ -24,10 +24,7 @@ func isLimited(v *fsm.View, run *model.Run, s *model.Shard) bool {
 	if run == nil || run.Selection == nil {
 		return false
 	}
-	if !slices.Contains(run.Selection.Elsewhere, model.StepName(s.Job, s.Task)) {
-		return true
-	}
-	return v.Version(s.JobKey(), s.Version).Task(s.Task).Shards.ForEachNode()
+	return run.Selection.Limits(s.Job, s.Task) || v.Version(s.JobKey(), s.Version).Task(s.Task).Shards.ForEachNode()
 }
 
 // narrow returns rules that also require a selected node.
@@ -100,7 +97,12 @@ func (s step) String() string { return fmt.Sprintf("task %s of job %s", s.task.N
 
 // stepsOf returns the steps of a job and of the current versions of all jobs that it calls. The steps that a per_node call
 // binds to its node are left out, because the call stands for them.
-func stepsOf(v *fsm.View, root *model.JobSpec) (steps []step) {
+func stepsOf(v *fsm.View, root *model.JobSpec) []step {
+	return stepsOfTasks(v, root, func(*model.Task) bool { return true })
+}
+
+// stepsOfTasks is stepsOf for some tasks of the job.
+func stepsOfTasks(v *fsm.View, root *model.JobSpec, includes func(*model.Task) bool) (steps []step) {
 	type call struct {
 		job   string
 		bound bool
@@ -111,6 +113,9 @@ func stepsOf(v *fsm.View, root *model.JobSpec) (steps []step) {
 		kind, needs := kindOf(spec), workspaceNeedsOf(spec)
 		for i := range spec.Tasks {
 			t := &spec.Tasks[i]
+			if spec == root && !includes(t) {
+				continue
+			}
 			staysAtOrigin := bound && t.FollowsCall() && spec.NodeOfCalledStep(t) == ""
 			if (!t.OnlyWaits() || t.CallsPerNode()) && !t.Shards.Empty() && !staysAtOrigin {
 				steps = append(steps, step{spec.Name, t, rulesOfTask(kind, spec, t, needs)})

@@ -71,7 +71,7 @@ var chinese = map[string]string{
 	"Reason": "原因", "Next": "建议", "Error": "错误", "Task": "任务", "Time": "时间", "In all": "合计",
 	"Scheduled": "计划时间", "Started": "开始时间", "Ended": "结束时间", "Problem since": "问题开始于",
 	"Runs failed in a row": "连续失败次数", "Runs that had failed in a row": "恢复前连续失败次数",
-	"Started by": "发起者", "Params": "参数", "Nodes": "节点", "Approvers": "审批人",
+	"Started by": "发起者", "Params": "参数", "Nodes": "节点", "Approvers": "审批人", "Hosts": "主机",
 	"Message": "说明", "To approve": "批准命令", "To reject": "拒绝命令", "Times out": "超时时间",
 
 	// Reasons.

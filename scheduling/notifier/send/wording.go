@@ -181,7 +181,7 @@ func (en *entry) requestFacts(request *model.ApprovalRequest) (facts []string) {
 	}
 	for _, fact := range [][2]string{
 		{"Started by", strings.Join(request.RequestedBy, ", ")}, {"Params", strings.Join(params, ", ")},
-		{"Nodes", cmp.Or(request.Nodes, &model.NodeSelection{}).String()}, {"Approvers", strings.Join(request.Approvers, ", ")},
+		{"Nodes", cmp.Or(request.Nodes, &model.NodeSelection{}).String()}, {"Hosts", request.HostsText()}, {"Approvers", strings.Join(request.Approvers, ", ")},
 	} {
 		if fact[1] != "" {
 			facts = append(facts, en.labelled(fact[0], model.Abridged(fact[1], model.MaxErrorText)))

@@ -36,6 +36,8 @@ type Health struct {
 	Waiting func(*model.Shard) string
 	// WithReplacedRuns is the method of report.State with that name, for View. It may be nil.
 	WithReplacedRuns func(job model.JobKey, from model.Time, limit int) (*fsm.View, int)
+	// SignInGroups are the groups of the server's oidc block.
+	SignInGroups []string
 	// CalendarWarning returns what a calendar lacks; "" if nothing.
 	CalendarWarning func(*model.WorkCalendar, time.Time) string
 

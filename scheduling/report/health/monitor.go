@@ -28,6 +28,8 @@ type Monitor struct {
 	Waiting func(v *fsm.View) func(s *model.Shard) string
 	// Blocked returns the reason why an incomplete upgrade keeps jobs from running, or "". It may be nil.
 	Blocked func() string
+	// SignInGroups are the groups of the server's oidc block.
+	SignInGroups []string
 
 	cache Cache
 }
@@ -80,7 +82,7 @@ func (m *Monitor) addState(h *Health, v *fsm.View, nodes *NodeStates) {
 	waiting := sync.OnceValue(func() func(*model.Shard) string { return m.WaitingIn(v) })
 	h.View, h.Now, h.Self, h.Nodes = v, m.Clock(), m.NodeName, nodes.Members(v)
 	h.Waiting = func(s *model.Shard) string { return waiting()(s) }
-	h.CalendarWarning, h.Cache = cronspec.CalendarWarning, &m.cache
+	h.CalendarWarning, h.Cache, h.SignInGroups = cronspec.CalendarWarning, &m.cache, m.SignInGroups
 }
 
 // WaitingIn returns a function that explains why a shard is blocked, without naming work that the view hides. The

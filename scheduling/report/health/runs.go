@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/errorline"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/needs"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
@@ -151,12 +152,23 @@ func (h *Health) addWait(c *collector, s *model.Shard) bool {
 		overdueAt = cmp.Or(overdueAt, h.waitOverdueAt(s.JobKey(), w))
 		severity = h.onceOverdue(severity, overdueAt)
 	}
+	var missing []string
+	if w.kind == model.ProblemApproval {
+		missing = needs.MissingApprovers(h.View, h.Now, h.SignInGroups, r, s.Task)
+	}
+	if missing != nil {
+		overdueAt, severity = w.since, model.SeverityDegraded
+	}
 	c.add(severity, func() api.Problem {
 		p := h.problemOfRun(w.kind, r, w.since)
 		p.OverdueAt, p.Cause, p.Text = overdueAt, h.View.WaitCause(s), h.describeWait(s, w)
 		if w.kind == model.ProblemApproval {
 			p.Question = s.Wait.Message
 			p.Fix = h.text(`run "rota approve %s %s" or "rota reject %[1]s %[2]s"`, r.ID, s.Task)
+		}
+		if missing != nil {
+			p.Text = h.text("nobody can approve task %s of job %s: no token or sign-in group that may decide matches %s", s.Task, s.JobKey(), model.Few(missing, 5))
+			p.Fix = h.text(`create a token for an approver, or correct the job and run "rota cancel %s"`, r.ID)
 		}
 		return p
 	})

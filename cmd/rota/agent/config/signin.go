@@ -44,6 +44,17 @@ type OIDCGroup struct {
 }
 
 // provider returns the settings of the block, without reading the files that it names.
+// GroupNames returns the names of the group blocks. o may be nil.
+func (o *OIDCConfig) GroupNames() (names []string) {
+	if o == nil {
+		return nil
+	}
+	for _, g := range o.Groups {
+		names = append(names, g.Name)
+	}
+	return names
+}
+
 func (o *OIDCConfig) provider() *httpapi.OIDC {
 	p := &httpapi.OIDC{
 		Name: o.Name, Issuer: o.Issuer, ClientID: o.ClientID, RedirectURL: o.RedirectURL,

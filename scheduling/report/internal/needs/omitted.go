@@ -33,6 +33,8 @@ type OmissionReason struct {
 	// Unmet is set for a node that had a shard in an earlier run. It names a requirement that the node does not meet, in
 	// English.
 	Unmet string
+	// Unapproved is set for a node that meets the requirements, but that an approval before the task has not listed.
+	Unapproved bool
 }
 
 // Omissions returns the nodes that a user would expect to have a shard of a per_node task, and that the task neither has a
@@ -48,12 +50,15 @@ func Omissions(v *fsm.View, run *model.Run, rt *model.RunTask) []Omission {
 	}
 	spec, task := version.Spec(), version.Task(rt.Name)
 	whyUnsuitable, earlier := placement.WhyUnsuitable(spec, task), earlierNodes(v, run, task.Name, requirementsKey(spec, task))
+	isApproved := placement.IsApproved(v, run, task.Name)
 	var found []Omission
 	for _, n := range others {
 		reason := OmissionReason{Unmet: whyUnsuitable(n)}
 		omitted := earlier[n.Name]
 		switch {
 		case reason.Unmet != "":
+		case !isApproved(n) && (rt.StartedAt == 0 || n.JoinedAt <= rt.StartedAt):
+			reason.Unapproved, omitted = true, true
 		case placement.OutOfService(n) && (rt.StartedAt == 0 || n.StatusSetAt <= rt.StartedAt):
 			reason.Status, omitted = n.Status, true
 		case n.JoinedAt > run.CreatedAt:

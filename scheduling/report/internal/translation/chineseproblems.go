@@ -109,15 +109,18 @@ var chineseProblems = Locale{
 	" (according to the last state that this node received from a leader)": "（依据本节点最后从主节点收到的状态）",
 
 	// Explanations of shards.
-	"Task %s omits %s: %s":                                              "任务 %s 略过了 %s：%s",
-	"the node is out of service (%s)":                                   "该节点已停用（%s）",
-	"the node had a shard in an earlier run, but no longer matches: %s": "该节点在之前的运行中有分片，但现在不再符合要求：%s",
-	"the node was out of service or did not match when the task began":  "任务开始时该节点已停用或不符合要求",
-	"the node was unavailable":                                          "该节点当时不可用",
-	"%s on %s":                                                          "节点 %[2]s 上的%[1]s",
-	"The run continues, but %s has failed: %s":                          "运行仍在继续，但%s 已失败：%s",
-	"%d of the task's %d shards have failed":                            "该任务的 %[2]d 个分片中有 %[1]d 个已失败",
-	"To retry the failed shards now: rota retry %s --task %s":           "立即重试失败的分片：rota retry %s --task %s",
+	"Task %s omits %s: %s":                             "任务 %s 略过了 %s：%s",
+	"the node is out of service (%s)":                  "该节点已停用（%s）",
+	"the node was not among the hosts of the approval": "该节点不在审批列出的主机之中",
+	"nobody can approve task %s of job %s: no token or sign-in group that may decide matches %s": "无人能审批作业 %[2]s 的任务 %[1]s：没有可以做决定的令牌或登录组与 %[3]s 匹配",
+	`create a token for an approver, or correct the job and run "rota cancel %s"`:                `为审批人创建令牌，或更正作业后运行 "rota cancel %s"`,
+	"the node had a shard in an earlier run, but no longer matches: %s":                          "该节点在之前的运行中有分片，但现在不再符合要求：%s",
+	"the node was out of service or did not match when the task began":                           "任务开始时该节点已停用或不符合要求",
+	"the node was unavailable": "该节点当时不可用",
+	"%s on %s":                 "节点 %[2]s 上的%[1]s",
+	"The run continues, but %s has failed: %s":                "运行仍在继续，但%s 已失败：%s",
+	"%d of the task's %d shards have failed":                  "该任务的 %[2]d 个分片中有 %[1]d 个已失败",
+	"To retry the failed shards now: rota retry %s --task %s": "立即重试失败的分片：rota retry %s --task %s",
 
 	// Explanations.
 	"Trigger %s cannot start runs from unreachable nodes: %s": "触发器 %s 无法从失联的节点启动运行：%s",

@@ -8,12 +8,14 @@ var chineseWhy = Locale{
 	"Task %s waits for the approval %s, which is asked again after an update of the run": "任务 %s 正在等待审批 %s：运行更新后需要重新审批",
 
 	// Tasks that wait.
-	"To decide: rota approve %s %s, or rota reject %[1]s %[2]s": "批准：rota approve %s %s。拒绝：rota reject %[1]s %[2]s",
-	`%d more tasks are waiting; "rota status %s" lists them`:    "另有 %d 个任务在等待。查看全部：rota status %s",
-	"Task %s will not run, because of task %s (%s)":             "任务 %s 不会运行，原因是任务 %s（%s）",
-	"Task %s was skipped: %s":                                   "任务 %s 已跳过：%s",
-	"Run %s is delayed until %s.":                               "运行 %s 已推迟到 %s。",
-	"%d runs are delayed. The first is run %s, until %s.":       "%d 次运行已推迟。最早的是运行 %s，推迟到 %s。",
+	"Nobody can approve task %s: no token or sign-in group that may decide matches %s":     "无人能审批任务 %s：没有可以做决定的令牌或登录组与 %s 匹配",
+	"Create a token for an approver, or correct the job and stop this run: rota cancel %s": "请为审批人创建令牌，或更正作业并停止本次运行：rota cancel %s",
+	"To decide: rota approve %s %s, or rota reject %[1]s %[2]s":                            "批准：rota approve %s %s。拒绝：rota reject %[1]s %[2]s",
+	`%d more tasks are waiting; "rota status %s" lists them`:                               "另有 %d 个任务在等待。查看全部：rota status %s",
+	"Task %s will not run, because of task %s (%s)":                                        "任务 %s 不会运行，原因是任务 %s（%s）",
+	"Task %s was skipped: %s":                                                              "任务 %s 已跳过：%s",
+	"Run %s is delayed until %s.":                                                          "运行 %s 已推迟到 %s。",
+	"%d runs are delayed. The first is run %s, until %s.":                                  "%d 次运行已推迟。最早的是运行 %s，推迟到 %s。",
 
 	// All explanations.
 	".":            "。",

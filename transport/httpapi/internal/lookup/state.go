@@ -17,7 +17,7 @@ import (
 
 // State returns the input for the reports of package report.
 func (a *Reader) State(v *fsm.View) *report.State {
-	s := &report.State{View: v, Now: a.Clock(), Archive: a.Archive}
+	s := &report.State{View: v, Now: a.Clock(), Archive: a.Archive, SignInGroups: a.SignInGroups}
 	if since := a.Cluster.NoLeader().Since; !since.IsZero() {
 		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}

@@ -1,12 +1,14 @@
 package runs
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"unicode"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -22,6 +24,9 @@ func (a *API) Decide(approve bool) respond.Handler {
 			if body.Attempt < 0 {
 				return 0, nil, respond.BadRequest("attempt is negative; attempts count from 1")
 			}
+			if err := a.awaitHosts(r, v, run, taskOf(r)); err != nil {
+				return 0, nil, err
+			}
 			cmd := &fsm.DecideApproval{At: a.Clock(), ID: run.ID, Task: taskOf(r), Attempt: body.Attempt, Approve: approve, Comment: body.Comment}
 			cmd.By = new(a.Guard.Decider(r, run.Namespace))
 			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {
@@ -30,6 +35,21 @@ func (a *API) Decide(approve bool) respond.Handler {
 			return model.OpDecideApproval, cmd, nil
 		})
 	}
+}
+
+// awaitHosts waits until the leader has listed the hosts of an approval. A decision before that would cover all hosts.
+func (a *API) awaitHosts(r *http.Request, v *fsm.View, run *model.Run, task string) error {
+	isAsked := func(v *fsm.View) bool {
+		s := v.Shard(run.ID, task, 0)
+		return s == nil || !s.Wait.Is(model.WaitApproval) || s.Wait.Evaluated
+	}
+	if isAsked(v) || placement.HostsToApprove(v, run, task) == nil {
+		return nil
+	}
+	if asked, err := a.Holds(r, a.Limits.Propose, isAsked); asked || err != nil {
+		return err
+	}
+	return fmt.Errorf("%w: task %s of run %s has not listed its hosts yet: repeat the request", model.ErrConflict, task, run.ID)
 }
 
 // describeApprovals adds their requests to the approvals of a run that wait for a decision, and says whether the caller may

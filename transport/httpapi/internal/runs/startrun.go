@@ -36,6 +36,8 @@ func (a *API) decodeStart(r *http.Request, key model.JobKey) (runRequest, paramS
 	nodes, badNodes := decode.NodeSelection(body.Nodes)
 	part, badPart := partOf(&body)
 	request := runRequest{StartRun: fsm.StartRun{Job: key, Again: body.Again}, runTime: body.Time, startAt: body.At, nodes: nodes, part: part}
+	// A runner may cancel only its own runs, so its run must not replace another.
+	request.Queue = !auth.CallerOf(r).IsOperatorOf(key.Namespace) && a.Store.Read().Settings().Supports(model.FeatureQueuedRequests)
 	return request, func(*model.JobSpec) (map[string]string, error) { return given, nil }, cmp.Or(badParams, badNodes, badPart, a.limitRunner(r, key, &body))
 }
 

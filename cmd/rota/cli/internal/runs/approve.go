@@ -1,6 +1,8 @@
 package runs
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -13,24 +15,27 @@ import (
 
 const decisionHelp = `
 
-RUN is the run's ID, or at least its first six characters. JOB stands for its only run that waits
-for approval. You can omit TASK if exactly one task of the run waits. "rota ready" lists the tasks
-that wait. "rota status" and "rota audit" show who decided.`
+RUN is the run's ID, or at least its first six characters. You can omit TASK if exactly one task of
+the run waits. "rota ready" lists the tasks that wait. "rota status" and "rota audit" show who
+decided.`
 
 func approveCommand(a *app.App) *cobra.Command {
 	return decisionCommand(a, true, &cobra.Command{
-		Use:     "approve RUN|JOB [TASK]",
-		Short:   "Approve a task that waits for approval",
-		Long:    `Approve a task with driver = "approval". The task succeeds, and the run continues.` + decisionHelp,
+		Use:   "approve RUN|JOB [TASK]",
+		Short: "Approve a task that waits for approval",
+		Long: `Approve a task with driver = "approval". The task succeeds, and the run continues. Given a JOB,
+the command approves nothing, because the run that waits may no longer be the one that you have
+seen. It shows that run and its ID instead.` + decisionHelp,
 		Example: `  rota approve 01MATG4P sign-off --comment "checked on staging"`,
 	})
 }
 
 func rejectCommand(a *app.App) *cobra.Command {
 	return decisionCommand(a, false, &cobra.Command{
-		Use:     "reject RUN|JOB [TASK]",
-		Short:   "Reject a task that waits for approval",
-		Long:    `Reject a task with driver = "approval". The task fails. "rota retry" asks again.` + decisionHelp,
+		Use:   "reject RUN|JOB [TASK]",
+		Short: "Reject a task that waits for approval",
+		Long: `Reject a task with driver = "approval". The task fails. "rota retry" asks again. JOB stands for
+its only run that waits for approval.` + decisionHelp,
 		Example: `  rota reject 01MATG4P sign-off --comment "not before the release"`,
 	})
 }
@@ -44,13 +49,20 @@ func decisionCommand(a *app.App, approve bool, cmd *cobra.Command) *cobra.Comman
 		if len(args) == 2 && args[1] == "" {
 			return app.Usagef(cmd, "TASK is empty")
 		}
-		run, err := withRun(a, cmd, client, args[0], runsToDecide(client, args[1:]), runReader(client, api.Read{}))
+		namedByID := false
+		run, err := withRun(a, cmd, client, args[0], runsToDecide(client, args[1:]), func(ctx context.Context, name string) (api.Run, error) {
+			namedByID = name == args[0]
+			return runReader(client, api.Read{})(ctx, name)
+		})
 		if err != nil {
 			return err
 		}
 		task, err := taskToDecide(&run, args[1:])
 		if err != nil {
 			return err
+		}
+		if approve && !namedByID {
+			return cmp.Or(showStatus(a, cmd, client, &run), fmt.Errorf(`nothing was approved: check the run, and then run "rota approve %s %s"`, run.ID, task.Name))
 		}
 		if waitsForApproval(task) {
 			decision.Attempt = task.Items[0].Current.Number

@@ -31,7 +31,7 @@ type runOptions struct {
 	nodes                    nodeFlags
 }
 
-const runHelp = `Start a run of a job. Use --param to set the job's parameters, or --ask-param for a password. With
+const runHelp = `Start a run of a job. Use --param to set the job's parameters, or --ask-param for a sensitive one. With
 --wait, the command returns when the run ends, and fails if the run fails. --follow also prints the
 run's output. With --idempotency-key, repeating the command returns the same run.
 
@@ -99,7 +99,7 @@ func runCommand(a *app.App) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
-	flags.StringArrayVar(&o.asked, "ask-param", nil, "prompt for the value of the parameter `NAME` without showing it, or read it from standard input; may be repeated")
+	flags.StringArrayVar(&o.asked, "ask-param", nil, "prompt for the value of the sensitive parameter `NAME` without showing it, or read it from standard input; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
 	flags.StringVar(&o.times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
 	flags.StringArrayVar(&o.fromTasks, "from-task", nil, "run only this `TASK` and the tasks that follow it; may be repeated")
@@ -138,7 +138,7 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 	if err := o.times.addTo(&request, cmd, client, a.Now()); err != nil {
 		return err
 	}
-	if err := askParams(cmd, o.asked, params); err != nil {
+	if err := askParams(cmd, client, key, o.asked, params); err != nil {
 		return err
 	}
 	if o.nodes.dryRun {

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -33,14 +34,25 @@ func paramsOf(pairs []string) (map[string]string, error) {
 
 // askParams reads the values of the named parameters from the terminal, or that of one from standard input. They then
 // appear neither in the list of processes nor in the history of the shell.
-func askParams(cmd *cobra.Command, names []string, params map[string]string) error {
+func askParams(cmd *cobra.Command, client *api.Client, key model.JobKey, names []string, params map[string]string) error {
+	if len(names) == 0 {
+		return nil
+	}
 	if in, _ := cmd.InOrStdin().(*os.File); len(names) > 1 && (in == nil || !render.IsTerminal(in)) {
 		return app.Usagef(cmd, "--ask-param can read only one value from standard input that is not a terminal")
+	}
+	job, err := client.Job(cmd.Context(), key, 0)
+	if err != nil {
+		return err
 	}
 	for _, name := range names {
 		name = input.Name(name)
 		if _, twice := params[name]; twice || strings.Contains(name, "=") {
 			return app.Usagef(cmd, "--ask-param takes only the name of a param that has no value yet")
+		}
+		if p := cmp.Or(job.Spec, &model.JobSpec{}).Param(name); p == nil || !p.Sensitive {
+			return fmt.Errorf("job %s has no sensitive param %q, so everyone who can read the run would see the value: "+
+				"set sensitive = true in the param, or use --param", key, name)
 		}
 		value, err := app.ReadHidden(cmd, "Value of "+name, model.MaxRunParamBytes+1)
 		if err != nil {

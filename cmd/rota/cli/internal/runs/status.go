@@ -35,15 +35,19 @@ show its newest run.`,
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, run, func(w *app.Output) {
-				s := runStatus{run: &run, names: map[string]string{}, now: a.Now(), screen: w.Screen}
-				if nodes, err := app.FindNodes(cmd.Context(), client, nodesOfRun(&run), 0); err == nil {
-					s.nameNodes(nodes.Items)
-				}
-				s.write(w)
-			})
+			return showStatus(a, cmd, client, &run)
 		}),
 	}
+}
+
+func showStatus(a *app.App, cmd *cobra.Command, client *api.Client, run *api.Run) error {
+	return a.Show(cmd, run, func(w *app.Output) {
+		s := runStatus{run: run, names: map[string]string{}, now: a.Now(), screen: w.Screen}
+		if nodes, err := app.FindNodes(cmd.Context(), client, nodesOfRun(run), 0); err == nil {
+			s.nameNodes(nodes.Items)
+		}
+		s.write(w)
+	})
 }
 
 // nodesOfRun returns a filter that includes the nodes of all attempts of a run.

@@ -147,6 +147,9 @@ func (s *runStatus) writeApprovals(out io.Writer) {
 			if who := approversText(task.Request); who != "" {
 				fmt.Fprintf(out, "Task %s needs %s.\n", task.Name, render.Clean(who))
 			}
+			if hosts := task.Request.HostsText(); hosts != "" {
+				fmt.Fprintf(out, "Hosts that task %s covers: %s.\n", task.Name, render.Clean(hosts))
+			}
 			fmt.Fprintf(out, "To decide: rota approve %s %s, or rota reject %[1]s %[2]s\n", s.run.ID, task.Name)
 		}
 	}

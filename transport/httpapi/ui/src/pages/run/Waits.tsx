@@ -33,6 +33,7 @@ function Request({ request }: { request: ApprovalRequest }) {
             )),
         ],
         [t("Chosen nodes"), request.nodes && selectionText(request.nodes)],
+        [t("Hosts"), request.host_count !== undefined && (request.hosts?.join(", ") ?? "0")],
         [t("Approvers"), request.approvers?.join(", ")],
         [t("Second person"), request.exclude_starter && t("Whoever requested the run cannot approve it.")],
       ]}
