@@ -17,6 +17,10 @@ import (
 // elapsed time, so that a pause of the whole process, which adds only one tick, is not mistaken for a hung disk.
 const stallTicks = 8
 
+// starvedWeight is how many ticks count as one while the process waits for processors. A write is then slow on any disk,
+// but a disk that hangs on a busy machine must still be noticed.
+const starvedWeight = 4
+
 // guard monitors Raft's writes to its stores. It times every write, and fails the node if a write fails or hangs. The
 // method run is its watchdog goroutine.
 type guard struct {
@@ -28,6 +32,8 @@ type guard struct {
 	log *logWatch
 	// starting is true while raft.NewRaft runs, on the goroutine that has called Open.
 	starting atomic.Bool
+	// starved is true if the watchdog had to wait for a processor at its latest tick.
+	starved atomic.Bool
 
 	mu       sync.Mutex
 	times    writeTimes
@@ -46,7 +52,8 @@ type guard struct {
 
 type write struct {
 	start time.Time
-	ticks int
+	// ticks and starvedTicks count the watchdog's ticks that were on time and late.
+	ticks, starvedTicks int
 }
 
 func newGuard(stall time.Duration, logger *slog.Logger, onFatal func(error)) *guard {
@@ -77,22 +84,35 @@ func (g *guard) run() {
 // watch checks for hung writes at once and then at every tick, until a tick finds no write in progress. A busy node
 // therefore wakes the watchdog at most once per tick, instead of once per write.
 func (g *guard) watch() {
-	tick := time.NewTicker(g.stall / stallTicks)
+	period := g.stall / stallTicks
+	tick := time.NewTicker(period)
 	defer tick.Stop()
+	defer g.starved.Store(false)
 	for {
 		if w := g.oldest(); w != nil {
-			g.fail(fmt.Errorf("%w: a write has been running for %s, and the limit is %s: check the disk",
-				ErrStalled, time.Since(w.start).Round(time.Millisecond), g.stall))
+			g.fail(g.stallError(w))
 		}
 		select {
 		case <-g.stop:
 			return
-		case <-tick.C:
+		case due := <-tick.C:
+			runtime.Gosched() // a timer skips the queue of runnable goroutines, in which a write waits after each system call
+			g.starved.Store(time.Since(due) > period/5)
 		}
 		if !g.keepWatching() {
 			return
 		}
 	}
+}
+
+// stallError describes a write that has hung, and names the likely cause.
+func (g *guard) stallError(w *write) error {
+	took := time.Since(w.start).Round(time.Millisecond)
+	if w.starvedTicks > w.ticks {
+		return fmt.Errorf("%w: a write has been running for %s, during which the agent had to wait for processors: "+
+			"reduce the load of the machine, or raise the agent's CPU limit", ErrStalled, took)
+	}
+	return fmt.Errorf("%w: a write has been running for %s, and the limit is %s: check the disk", ErrStalled, took, g.stall)
 }
 
 // keepWatching reports whether the watchdog must stay active because a write is in progress. If none is, it marks the
@@ -110,7 +130,12 @@ func (g *guard) oldest() *write {
 	defer g.mu.Unlock()
 	var stalled *write
 	for w := range g.inflight {
-		if w.ticks++; w.ticks > stallTicks {
+		if g.starved.Load() {
+			w.starvedTicks++
+		} else {
+			w.ticks++
+		}
+		if w.ticks+w.starvedTicks/starvedWeight > stallTicks {
 			stalled = w
 		}
 	}
@@ -148,11 +173,12 @@ func (g *guard) checked(what string, write func() error) error {
 	return g.log.check()
 }
 
-// doTimed is like do, but also records the duration as a sample of the disk's latency if the write is small.
+// doTimed is like do, but also records the duration as a sample of the disk's latency if the write is small and
+// the process is not starved.
 func (g *guard) doTimed(what string, bytes int, write func() error) error {
 	began := time.Now()
 	err := g.do(what, write)
-	if err == nil && bytes <= maxTimedBytes {
+	if err == nil && bytes <= maxTimedBytes && !g.starved.Load() {
 		g.latency.add(time.Since(began))
 	}
 	return err

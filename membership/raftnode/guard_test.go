@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -290,6 +291,30 @@ func TestThawIsNoStall(t *testing.T) {
 		t.Error("one look at an old write was taken for a hang")
 	}
 	g.end(w, false)
+}
+
+func TestAStarvedProcessDoesNotBlameTheDisk(t *testing.T) {
+	for starved, want := range map[bool]struct {
+		ticks  int
+		advice string
+	}{false: {stallTicks + 1, "check the disk"}, true: {(stallTicks + 1) * starvedWeight, "reduce the load of the machine"}} {
+		g := newGuard(time.Hour, testLogger(t), func(error) {})
+		g.starved.Store(starved)
+		if err := g.doTimed("write", 0, func() error { return nil }); err != nil || (g.latency.count() == 0) != starved {
+			t.Errorf("starved %t: %d samples of the disk's latency: %v", starved, g.latency.count(), err)
+		}
+		w, err := g.begin()
+		if err != nil {
+			t.Fatal(err)
+		}
+		ticks := 1
+		for ticks < 1000 && g.oldest() == nil {
+			ticks++
+		}
+		if err := g.stallError(w); ticks != want.ticks || !strings.Contains(err.Error(), want.advice) {
+			t.Errorf("starved %t: after %d ticks: %v; want %+v", starved, ticks, err, want)
+		}
+	}
 }
 
 // Raft can be left believing that a transfer is under way for ever. Refusals
