@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"path/filepath"
@@ -109,4 +110,29 @@ func checkStoredOutput(t *testing.T, n *cluster.Node, run, whole string) error {
 		return fmt.Errorf("the lines are %s", body)
 	}
 	return nil
+}
+
+// TestStreamsOfAWorkerAreLimited follows one attempt through every server until each refuses a stream and names the limit.
+//
+//rota:suite long
+func TestStreamsOfAWorkerAreLimited(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
+	c.StartWorker("w1", c.JoinToken("edge", "--namespace", "default", "--label", "site=edge"))
+	if r := c.StartCLI(c.Nodes[0], fmt.Sprintf(talkingJob, filepath.Join(t.TempDir(), "gate")), "apply", "-").Wait(); r.Code != 0 {
+		t.Fatalf("%+v", r)
+	}
+	run := runJob(t, c.Nodes[0].Client(), "talk")
+	awaitStdout(t, c.StartCLI(c.Nodes[0], "", "logs", "-f", run), "2999\n")
+	ctx, cancel := context.WithTimeout(t.Context(), settleWithin)
+	defer cancel() // which closes the streams
+	for _, n := range c.Nodes {
+		var err error
+		for i := 0; i < 100 && err == nil; i++ {
+			_, err = n.Client().Logs(ctx, run, api.LogQuery{Follow: true})
+		}
+		if api.ErrorCode(err) != api.CodeBusy || !strings.Contains(err.Error(), "at most 32 from one worker") {
+			t.Errorf("through %s: %v", n.Name, err)
+		}
+	}
 }

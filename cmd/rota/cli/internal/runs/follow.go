@@ -305,9 +305,14 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 	noteStarting := sync.OnceFunc(func() {
 		fmt.Fprintf(f.notes, "The output of %s is not available until a node has caught up with a leader. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
 	})
+	notedLimit := false
 	for since, began := q.Since, f.now(); ; q.Since = keepSince(since, began, f.now()) {
 		body, err := f.client.Logs(ctx, a.ref.RunID, q)
 		if f.throttleWait().Retry(ctx, err) {
+			if !notedLimit && f.now().Sub(began) > restartGrace {
+				notedLimit = true
+				fmt.Fprintf(f.notes, "Waiting up to %s for the output of %s: %s\n", render.Span(app.RetryTimeout), a.title(), whyIncomplete(err))
+			}
 			continue
 		}
 		if err == nil {

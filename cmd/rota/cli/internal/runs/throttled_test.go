@@ -101,7 +101,7 @@ func TestThrottledReadsAreRepeated(t *testing.T) {
 	ended := attempt{ref: model.AttemptRef{RunID: waitingID}, ended: true}
 	reads := map[string]func(*testing.T, *api.Client) error{
 		"output": func(t *testing.T, client *api.Client) error {
-			body, err := (&follower{client: client, now: time.Now}).open(t.Context(), ended, api.LogQuery{}, nil)
+			body, err := (&follower{client: client, notes: t.Output(), now: time.Now}).open(t.Context(), ended, api.LogQuery{}, nil)
 			if err != nil {
 				return err
 			}
@@ -127,4 +127,20 @@ func TestThrottledReadsAreRepeated(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAWaitForAStreamNamesTheLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		refusal := refuse(http.StatusServiceUnavailable, api.CodeBusy, "a server reads at most 32 from one worker")
+		var notes strings.Builder
+		f := &follower{client: inMemoryClient(t, refuseFor(app.RetryTimeout/2, refusal, answer(http.StatusOK, ""))), notes: &notes, now: time.Now}
+		body, err := f.open(t.Context(), attempt{ref: model.AttemptRef{RunID: waitingID}}, api.LogQuery{Follow: true}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		body.Close()
+		if strings.Count(notes.String(), "at most 32 from one worker") != 1 {
+			t.Errorf("the notes are %q", &notes)
+		}
+	})
 }
