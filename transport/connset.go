@@ -9,8 +9,8 @@ import (
 type connLimit struct{ all, perHost int }
 
 // memberLimit returns the connection limit for the cluster's own hosts, given the limit for other clients. With the
-// default limit of the HTTP port, each host gets 768 connections. A node opens at most 705: 64 for calls, 128 for
-// workers, 256 for each of its two forwarders, and one peer watch. Every program on a member's machine counts as that
+// default limit of the HTTP port, each host gets 768 connections. A node opens at most 721: 64 for calls, 128 for
+// workers, 256 and 272 for its two forwarders, and one peer watch. Every program on a member's machine counts as that
 // member, so the limit for one host must stay well below the total.
 func memberLimit(limit int) connLimit {
 	return connLimit{all: 2 * limit, perHost: max(1, limit*3/4)}

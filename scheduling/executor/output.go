@@ -164,7 +164,7 @@ func (e *Engine) Running(ref model.AttemptRef) bool {
 
 // copyStdout copies the standard output that is stored so far.
 func copyStdout(logs proc.Logs, w io.Writer) error {
-	return logs.Follow(context.Background(), proc.Stdout, 0, func() bool { return true }, func(c proc.Chunk) error {
+	return logs.Follow(context.Background(), proc.Stdout, 0, func() bool { return true }, proc.Unthrottled, func(c proc.Chunk) error {
 		_, err := w.Write(c.Data)
 		return err
 	})

@@ -159,7 +159,7 @@ func (e *Engine) readOutput(ref model.AttemptRef, streams ...proc.Stream) (io.Re
 	logs, err := e.Stored(ref)
 	var text bytes.Buffer
 	for i := 0; i < len(streams) && err == nil; i++ {
-		err = logs.Follow(context.Background(), streams[i], 0, func() bool { return true }, func(c proc.Chunk) error {
+		err = logs.Follow(context.Background(), streams[i], 0, func() bool { return true }, proc.Unthrottled, func(c proc.Chunk) error {
 			text.Write(c.Data)
 			return nil
 		})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -29,7 +30,15 @@ type (
 	Copy = logs.Copy
 	// WorkerLogs is a worker's side of the connections over which servers read its logs.
 	WorkerLogs = logs.WorkerLogs
+	// Processors is the part of the processors that readers share.
+	Processors = limits.Processors
 )
+
+// NewProcessors returns the Processors of a [WorkerLogs].
+func NewProcessors() *Processors { return limits.NewProcessors() }
+
+// InTurn runs a short piece of work for the request that ctx belongs to, as soon as other readers leave a processor free.
+func InTurn(ctx context.Context, work func() error) error { return limits.Do(ctx, work) }
 
 // ActorOf returns the caller of the request that ctx belongs to, or nil if there is none.
 func ActorOf(ctx context.Context) *model.Actor { return auth.ActorOf(ctx) }

@@ -404,6 +404,9 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 			r = withoutFollow(r)
 		}
 		serve := pipeline.Normalised(to.checked(known))
+		if to.takesTurns() {
+			serve = a.pipeline.InTurns(to.path, serve)
+		}
 		switch {
 		case to.needs == auth.Nodes: // each request in a bundle is admitted by itself
 		case len(to.about.takes.contents) == 0:
@@ -413,6 +416,11 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 		}
 		return a.pipeline.Admitted(to.needs, serve)(w, r)
 	}
+}
+
+// takesTurns reports whether a route is a read that may wait for others. Those that show whether the node is alive must not.
+func (to route) takesTurns() bool {
+	return to.method == http.MethodGet && to.needs != auth.Anybody && to.path != transport.WatchPath
 }
 
 // checked refuses query parameters that are meant to be one of the known.

@@ -83,7 +83,7 @@ func (l logs) Chunks(ref model.AttemptRef, from []httpapi.StreamStart, follow bo
 				if err != nil {
 					return noLog(err)
 				}
-				return files.Follow(ctx, proc.Stream(start.Stream), offset, ended, func(c proc.Chunk) error {
+				return files.Follow(ctx, proc.Stream(start.Stream), offset, ended, httpapi.InTurn, func(c proc.Chunk) error {
 					one.Lock()
 					defer one.Unlock()
 					return send(api.LogChunk{Stream: start.Stream, Offset: c.Offset, Data: c.Data})

@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/heartbeat"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dnsname"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // Worker is a running node that has no replica. It runs the jobs that the leader places on it, and only makes outgoing
@@ -36,6 +37,7 @@ type Worker struct {
 	identity   *uplink.Identity
 	uplink     *uplink.Uplink
 	heartbeats *heartbeat.Worker
+	readers    *httpapi.Processors
 	// disconnected is true once the uplink has ended, so that a stop need not wait for the cluster.
 	disconnected atomic.Bool
 	// triggerCalls has a slot for each report on a trigger. Many triggers must not keep out the reports of attempts.
@@ -49,7 +51,7 @@ func StartWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}
-	w := &Worker{triggerCalls: make(chan struct{}, 2)}
+	w := &Worker{readers: httpapi.NewProcessors(), triggerCalls: make(chan struct{}, 2)}
 	w.init(w, cfg, seams)
 	w.logger, w.clock, w.lease = w.log.Slog(), clustertime.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
 	w.nodeErrors = nodeerrors.NewBoard(w.clock.Uncorrected().Now)

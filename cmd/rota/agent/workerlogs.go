@@ -29,7 +29,7 @@ func (w *Worker) serveLogs(ctx context.Context, conn net.Conn) {
 	case <-ctx.Done():
 		return
 	}
-	server := httpapi.WorkerLogs{Name: w.self.Name, Log: w.log, Output: func(runIndex uint64) httpapi.Output {
+	server := httpapi.WorkerLogs{Name: w.self.Name, Log: w.log, Processors: w.readers, Output: func(runIndex uint64) httpapi.Output {
 		return logs{executor: w.executor, runIndex: runIndex}
 	}}
 	server.Serve(ctx, conn)

@@ -182,7 +182,7 @@ func readAll(t testing.TB, dir string, s Stream) string {
 	t.Helper()
 	var b strings.Builder
 	ended := func() bool { return true }
-	err := OpenLogs(dir).Follow(t.Context(), s, 0, ended, func(c Chunk) error {
+	err := OpenLogs(dir).Follow(t.Context(), s, 0, ended, Unthrottled, func(c Chunk) error {
 		b.Write(c.Data)
 		return nil
 	})

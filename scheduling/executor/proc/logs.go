@@ -62,15 +62,7 @@ func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
 	}
 	r := l.Reader(s)
 	defer r.Close()
-	if err := r.seek(offset); err != nil {
-		return Chunk{}, err
-	}
-	buf := make([]byte, min(int64(limit), r.open.end()-max(offset, r.open.Start)))
-	at, n, err := r.readOpen(buf, offset)
-	if err != nil {
-		return Chunk{}, err
-	}
-	return Chunk{Offset: at, Data: buf[:n]}, nil
+	return r.chunk(offset, limit)
 }
 
 // Range is like Read, but continues across segments until it reaches a gap. At the end of the stream, the chunk is empty.
@@ -118,13 +110,14 @@ func (l Logs) Tail(s Stream, n int) (Chunk, error) {
 }
 
 // Follow passes a stream to emit from offset on, and polls for new output every 100 ms. It returns nil once ended has
-// returned true and all output has been emitted. It returns an error if a read or emit fails, or ctx ends.
-func (l Logs) Follow(ctx context.Context, s Stream, offset int64, ended func() bool, emit func(Chunk) error) error {
+// returned true and all output has been emitted. It returns an error if a read or emit fails, or ctx ends. Each read
+// is passed to throttle, which runs it or returns an error.
+func (l Logs) Follow(ctx context.Context, s Stream, offset int64, ended func() bool, throttle Throttle, emit func(Chunk) error) error {
 	tick := time.NewTicker(followEvery)
 	defer tick.Stop()
 	for {
 		last := ended() // check before reading, so that the last read includes all output
-		next, err := l.emitAll(ctx, s, offset, emit)
+		next, err := l.emitAll(ctx, s, offset, throttle, emit)
 		if err != nil || last {
 			return err
 		}
@@ -137,12 +130,24 @@ func (l Logs) Follow(ctx context.Context, s Stream, offset int64, ended func() b
 	}
 }
 
-func (l Logs) emitAll(ctx context.Context, s Stream, offset int64, emit func(Chunk) error) (int64, error) {
+// Throttle runs a read when the process can afford it.
+type Throttle func(ctx context.Context, read func() error) error
+
+// Unthrottled is the Throttle that runs each read at once.
+func Unthrottled(_ context.Context, read func() error) error { return read() }
+
+func (l Logs) emitAll(ctx context.Context, s Stream, offset int64, throttle Throttle, emit func(Chunk) error) (int64, error) {
+	r := l.Reader(s)
+	defer r.Close()
 	for {
 		if err := ctx.Err(); err != nil {
 			return offset, err
 		}
-		c, err := l.Read(s, offset, followBytes)
+		var c Chunk
+		err := throttle(ctx, func() (err error) {
+			c, err = r.chunk(offset, followBytes)
+			return err
+		})
 		if errors.Is(err, io.EOF) {
 			return offset, nil
 		}

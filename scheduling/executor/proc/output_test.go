@@ -180,7 +180,7 @@ func TestFollow(t *testing.T) {
 	}
 	got, done := make(chan string, 16), make(chan error, 1)
 	go func() {
-		done <- OpenLogs(req.OutputDir).Follow(ctx, Stdout, 0, ended, func(c Chunk) error {
+		done <- OpenLogs(req.OutputDir).Follow(ctx, Stdout, 0, ended, Unthrottled, func(c Chunk) error {
 			got <- fmt.Sprintf("%d:%s", c.Offset, c.Data)
 			return nil
 		})
@@ -206,14 +206,14 @@ func TestFollowEnds(t *testing.T) {
 	never := func() bool { return false }
 	short, cancel := context.WithTimeout(ctx, 10*time.Millisecond)
 	defer cancel()
-	if err := OpenLogs(dir).Follow(short, Stdout, 0, never, nil); !errors.Is(err, context.DeadlineExceeded) {
+	if err := OpenLogs(dir).Follow(short, Stdout, 0, never, Unthrottled, nil); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("Follow: %v, want the context's error", err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, segmentName(Stdout, 0)), []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	full := errors.New("full")
-	if err := OpenLogs(dir).Follow(ctx, Stdout, 0, never, func(Chunk) error { return full }); !errors.Is(err, full) {
+	if err := OpenLogs(dir).Follow(ctx, Stdout, 0, never, Unthrottled, func(Chunk) error { return full }); !errors.Is(err, full) {
 		t.Errorf("Follow: %v, want the error of emit", err)
 	}
 }

@@ -110,7 +110,7 @@ func readWhile(t *testing.T, dir, want string, atLeast int, change func()) {
 		for last := false; !last; {
 			last = done.Load()
 			var got strings.Builder
-			err := OpenLogs(dir).Follow(context.Background(), Stdout, 0, func() bool { return true }, func(c Chunk) error {
+			err := OpenLogs(dir).Follow(context.Background(), Stdout, 0, func() bool { return true }, Unthrottled, func(c Chunk) error {
 				got.Write(c.Data)
 				return nil
 			})

@@ -24,12 +24,23 @@ func (l Logs) Reader(s Stream) *StreamReader { return &StreamReader{logs: l, str
 // Read reads from one segment, starting at offset or, if that byte was dropped, at the next stored byte. It returns
 // the offset at which the data begins, or io.EOF if nothing is stored at or after offset.
 func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err error) {
-	if r.file == nil || offset < r.open.Start || offset >= r.open.end() {
-		if err := r.seek(offset); err != nil {
-			return 0, 0, err
-		}
+	if err := r.seek(offset); err != nil {
+		return 0, 0, err
 	}
 	return r.readOpen(buf, offset)
+}
+
+// chunk is like Read, but allocates a buffer of at most limit bytes.
+func (r *StreamReader) chunk(offset int64, limit int) (Chunk, error) {
+	if err := r.seek(offset); err != nil {
+		return Chunk{}, err
+	}
+	buf := make([]byte, min(int64(limit), r.open.end()-max(offset, r.open.Start)))
+	at, n, err := r.readOpen(buf, offset)
+	if err != nil {
+		return Chunk{}, err
+	}
+	return Chunk{Offset: at, Data: buf[:n]}, nil
 }
 
 // readOpen is like Read, but reads only from the segment that is already open.
@@ -45,8 +56,11 @@ func (r *StreamReader) readOpen(buf []byte, offset int64) (at int64, n int, err 
 	return at, n, err
 }
 
-// seek opens the first segment that has a byte at or after offset.
+// seek opens the first segment that has a byte at or after offset, unless it is already open.
 func (r *StreamReader) seek(offset int64) error {
+	if r.file != nil && offset >= r.open.Start && offset < r.open.end() {
+		return nil
+	}
 	r.Close()
 	for range maxLogRaces {
 		segments, err := r.logs.segments(r.stream)

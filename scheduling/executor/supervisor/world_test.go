@@ -188,7 +188,7 @@ func (w *world) checkWhole(id string) {
 	w.t.Helper()
 	var out strings.Builder
 	ended := func() bool { return true }
-	err := proc.OpenLogs(w.path("out-"+id)).Follow(w.t.Context(), proc.Stdout, 0, ended, func(c proc.Chunk) error {
+	err := proc.OpenLogs(w.path("out-"+id)).Follow(w.t.Context(), proc.Stdout, 0, ended, proc.Unthrottled, func(c proc.Chunk) error {
 		out.Write(c.Data)
 		return nil
 	})

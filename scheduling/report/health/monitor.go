@@ -71,8 +71,8 @@ func (m *Monitor) Conditions(ctx context.Context) ([]model.Condition, map[string
 }
 
 // ProblemsOf returns the problems of a job in the given state. language is described at [Health].Language.
-func (m *Monitor) ProblemsOf(ctx context.Context, v *fsm.View, job model.JobKey, language string) []api.Problem {
-	nodes, h := m.NodeStates(ctx), &Health{Overdue: api.DefaultOverdue, Language: language}
+func (m *Monitor) ProblemsOf(nodes NodeStates, v *fsm.View, job model.JobKey, language string) []api.Problem {
+	h := &Health{Overdue: api.DefaultOverdue, Language: language}
 	m.addState(h, v, &nodes)
 	return h.ProblemsOf(job)
 }

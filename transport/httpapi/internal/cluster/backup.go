@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -68,7 +69,7 @@ func (a *API) GetBackup(w http.ResponseWriter, r *http.Request) error {
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	if err := write(r.Context(), w); err != nil {
+	if err := limits.Hold(r.Context(), func() error { return write(r.Context(), w) }); err != nil {
 		a.Logger.Warn("a backup could not be sent to its end; save it again", "error", err)
 		pipeline.Cut(r)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -88,8 +89,14 @@ func (a *API) stream(ctx context.Context, s *eventStream) {
 		poll = time.Tick(leaderPoll)
 	}
 	for {
-		c := a.Store.ChangesFrom(s.next).Restrict(s.caller.View)
-		s.advance(c)
+		c := a.Store.ChangesFrom(s.next)
+		err := limits.Hold(ctx, func() error {
+			s.advance(c.Restrict(s.caller.View))
+			return nil
+		})
+		if err != nil {
+			return
+		}
 		if poll != nil {
 			s.sendLeader(a.Lookup.Cluster.Leader())
 		}

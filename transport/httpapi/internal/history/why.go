@@ -23,7 +23,9 @@ func (a *API) WhyJob(r *http.Request, s *report.State) (any, error) {
 	if at := r.URL.Query().Get("at"); at != "" {
 		return s.WhyAt(job, at, zone)
 	}
-	s.ProblemsOf = func(key model.JobKey) []api.Problem { return a.Lookup.ProblemsOf(r.Context(), s.View, key, s.Language) }
+	s.ProblemsOf = func(key model.JobKey) []api.Problem {
+		return a.Lookup.ProblemsOf(a.Lookup.NodeStates(r.Context()), s.View, key, s.Language)
+	}
 	return s.WhyJob(job, zone), nil
 }
 

@@ -2,7 +2,10 @@
 package limits
 
 import (
+	"cmp"
+	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -16,6 +19,7 @@ const SmallBody = 64 << 10
 
 // Limits holds the limits of one API server. Only tests change the values of [Default].
 type Limits struct {
+	Processors            *Processors
 	Blocked, Events, Logs Slots
 	Requests              Slots // requests of any kind with tokens that are not admins'
 	Monitors              Slots // of the logs of agents
@@ -41,7 +45,7 @@ type Limits struct {
 func Default() *Limits {
 	return &Limits{
 		Blocked: NewSlots(2048), Events: NewSlots(256), Logs: NewSlots(256), Requests: NewSlots(1024), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
-		Compressors: NewSlots(8), Strangers: NewSlots(64),
+		Processors: NewProcessors(), Compressors: NewSlots(8), Strangers: NewSlots(64),
 		Bodies: NewQueue(2, 1), Unverified: NewQueue(8, 2), Parsers: NewQueue(4, 2), Queued: 20 * time.Second,
 		Pace: 100 * time.Millisecond, Recheck: time.Second,
 		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,
@@ -59,12 +63,23 @@ type Slots chan struct{}
 // NewSlots returns n free slots.
 func NewSlots(n int) Slots { return make(Slots, n) }
 
-// Take returns what gives the slot back, or ErrBusy.
+// Take returns what gives the slot back, or an error that wraps ErrBusy.
 func (s Slots) Take() (release func(), err error) {
 	select {
 	case s <- struct{}{}:
 		return func() { <-s }, nil
 	default:
-		return nil, ErrBusy
+		return nil, fmt.Errorf("%w: this node serves at most %d at once", ErrBusy, cap(s))
 	}
+}
+
+// AwaitLarge waits at most Queued for a slot of Large, and returns the function that gives it back.
+func (l *Limits) AwaitLarge(ctx context.Context) (release func(), err error) {
+	defer Pause(ctx)()
+	queued, cancel := context.WithTimeout(ctx, l.Queued)
+	defer cancel()
+	if !l.Large.await(queued) {
+		return nil, cmp.Or(ctx.Err(), fmt.Errorf("%w: this node computes at most %d large pages or forecasts at once", ErrBusy, cap(l.Large)))
+	}
+	return func() { <-l.Large }, nil
 }

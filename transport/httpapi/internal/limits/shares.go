@@ -27,8 +27,8 @@ func (s *Shares) Take(slots Slots, token string) (release func(), err error) {
 	if limit := max(cap(slots)/4, 1); s.taken[own] >= limit {
 		return nil, fmt.Errorf("%w: %s has %d open on this node, which is the limit for one token or user", ErrBusy, token, limit)
 	}
-	if s.taken[all] >= cap(slots)-cap(slots)/8 {
-		return nil, ErrBusy
+	if limit := cap(slots) - cap(slots)/8; s.taken[all] >= limit {
+		return nil, fmt.Errorf("%w: this node serves at most %d at once to callers who are not admins", ErrBusy, limit)
 	}
 	free, err := slots.Take()
 	if err != nil {

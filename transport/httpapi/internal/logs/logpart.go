@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -47,7 +48,9 @@ func (s sender) servePart(w http.ResponseWriter, r *http.Request, ref model.Atte
 	if err != nil {
 		return err
 	}
+	resume := limits.Pause(r.Context()) // the supervisor may be asked
 	setMissing(w, s.missing(r, ref, false))
+	resume()
 	return sendParts(w, l, s.label(), parts...)
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -211,7 +212,7 @@ func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.Attemp
 		return sendMatches(ctx, w, s.source, s.label(), ref, l.starts(), l.pattern)
 	}
 	if l.part {
-		return s.servePart(w, r, ref, &l)
+		return limits.Hold(ctx, func() error { return s.servePart(w, r, ref, &l) })
 	}
 	if parts, err := s.readParts(ref, &l, 0); err == nil {
 		setLogSize(w, parts...)

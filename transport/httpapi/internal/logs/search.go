@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/linematch"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -76,8 +77,9 @@ func (l localScanner) search(ctx context.Context, ref model.AttemptRef, start St
 	buf := searchBuffers.Get().(*[searchBlock]byte)
 	defer searchBuffers.Put(buf)
 	s := &streamSearch{stream: stream, matcher: matcher, buf: buf[:searchBlock/matcher.Slowness()], matches: matches{LogRange: api.LogRange{Stream: start.Stream, Offset: from, Next: from, Size: end}}}
+	ctx = limits.AsRoute(ctx, "search")
 	for deadline := time.Now().Add(searchFor); err == nil && s.Next < end; {
-		err = cmp.Or(ctx.Err(), s.step())
+		err = cmp.Or(ctx.Err(), limits.Do(ctx, s.step))
 		if !s.skipping && (s.full() || time.Now().After(deadline)) {
 			break
 		}

@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 // streamSource provides streams that can be scanned, so that clients can select and search lines.
@@ -84,7 +85,11 @@ func (l localScanner) locate(ctx context.Context, ref model.AttemptRef, start St
 
 // firstSince returns the start of the first line, not before from, that was printed at or after a time.
 func firstSince(ctx context.Context, stream Stream, from, end int64, since model.Time) (int64, error) {
-	marks, err := stream.Marks(from, end)
+	var marks []Mark
+	err := limits.Do(ctx, func() (err error) {
+		marks, err = stream.Marks(from, end)
+		return err
+	})
 	offset := from
 	for _, m := range marks {
 		if m.Time >= since {
@@ -108,7 +113,11 @@ func lineBefore(ctx context.Context, stream Stream, from, end, n int64) (int64, 
 		}
 		start := max(from, to-int64(len(buf)))
 		block := buf[:to-start]
-		stored, err := readBlock(stream, block, start)
+		var stored int64
+		err := limits.Do(ctx, func() (err error) {
+			stored, err = readBlock(stream, block, start)
+			return err
+		})
 		if err != nil {
 			return 0, err
 		}

@@ -69,7 +69,7 @@ func (a *API) openWorker(ctx context.Context, worker string) (*workerSource, err
 		a.Logger.Debug("cannot connect to a worker to read its job output or its agent's log", "peer", a.Store.Read().NodeName(worker), "error", err)
 		return nil, pipeline.ErrNodeGone
 	}
-	return &workerSource{conn: conn}, nil
+	return &workerSource{ctx: ctx, conn: conn}, nil
 }
 
 // forwardToWorker is forwardLog for an attempt on a worker.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 // WorkerLogs is a worker's side of the connections over which servers read its logs. It authorizes nothing: the server
@@ -21,6 +22,8 @@ type WorkerLogs struct {
 	Log  AgentLog
 	// Output returns the output of the run that was created at a log index.
 	Output func(runIndex uint64) Output
+	// Processors is shared by all connections of the worker.
+	Processors *limits.Processors
 }
 
 // Serve responds to a server's requests until the connection or ctx ends. It closes the connection.
@@ -44,11 +47,16 @@ func (s *WorkerLogs) Serve(ctx context.Context, conn io.ReadWriteCloser) {
 	defer conn.Close()
 	defer cancel()
 	for request := range requests {
-		last, err := s.respond(ctx, &request, func(r workerResponse) error { return writeMessage(conn, r) })
+		turns := s.Processors.Admit(ctx, "", fmt.Sprint(request.Operation))
+		send := func(r workerResponse) error {
+			defer limits.Send(turns)()
+			return writeMessage(conn, r)
+		}
+		last, err := s.respond(turns, &request, send)
 		if err != nil {
 			last = workerResponse{Error: err.Error(), NotFound: errors.Is(err, model.ErrNotFound)}
 		}
-		if ctx.Err() != nil || writeMessage(conn, last) != nil {
+		if ctx.Err() != nil || send(last) != nil {
 			return
 		}
 	}
@@ -65,8 +73,13 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 	output := newLocalSource(s.Output(r.RunIndex))
 	switch r.Operation {
 	case opPart:
-		part, err := output.Part(r.Attempt, r.Starts[0], r.Limit)
-		return partResponse(&part), err
+		var response workerResponse
+		err := limits.Do(ctx, func() error {
+			part, err := output.Part(r.Attempt, r.Starts[0], r.Limit)
+			response = partResponse(&part)
+			return err
+		})
+		return response, err
 	case opStart:
 		offset, err := output.findStart(ctx, r.Attempt, r.Starts[0])
 		return workerResponse{Range: api.LogRange{Offset: offset}}, err

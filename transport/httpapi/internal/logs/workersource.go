@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
@@ -28,6 +29,7 @@ const (
 //
 // If the connection fails or the worker violates the protocol, the error wraps pipeline.ErrNodeGone.
 type workerSource struct {
+	ctx      context.Context // of the request
 	conn     net.Conn
 	runIndex uint64
 	// failed is set when the connection can no longer be used.
@@ -48,6 +50,7 @@ func (s *workerSource) call(request workerRequest) (workerResponse, error) {
 	if s.failed != nil {
 		return workerResponse{}, s.failed
 	}
+	defer limits.Pause(s.ctx)()
 	request.RunIndex = s.runIndex
 	if err := errors.Join(s.conn.SetWriteDeadline(time.Now().Add(workerTimeout)), writeMessage(s.conn, request)); err != nil {
 		return workerResponse{}, s.fail(err)

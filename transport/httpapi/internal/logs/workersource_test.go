@@ -26,7 +26,7 @@ func scriptedWorker(t *testing.T, responses ...workerResponse) *workerSource {
 		}
 	})
 	t.Cleanup(func() { server.Close(); running.Wait() })
-	return &workerSource{conn: server}
+	return &workerSource{ctx: t.Context(), conn: server}
 }
 
 func TestInvalidPartsOfWorkersAreRefused(t *testing.T) {

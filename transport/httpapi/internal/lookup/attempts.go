@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 // Attempts reports what is known about running attempts outside the replicated state. It authorizes nothing, so pass
@@ -47,6 +48,7 @@ func (a *Reader) FillProgress(ctx context.Context, t *ProgressTargets) {
 	if a.Attempts == nil || len(t.attempts) == 0 {
 		return
 	}
+	defer limits.Pause(ctx)()
 	for i, progress := range a.Attempts.Progress(ctx, t.attempts) {
 		*t.fields[i] = progress
 	}
@@ -59,6 +61,7 @@ func (a *Reader) Observer(ctx context.Context, v *fsm.View) func([]*model.Shard)
 	}
 	deadline := sync.OnceValue(func() time.Time { return time.Now().Add(activityTimeout) })
 	return func(shards []*model.Shard) []report.Observation {
+		defer limits.Pause(ctx)()
 		ctx, cancel := context.WithDeadline(ctx, deadline())
 		defer cancel()
 		found := make([]report.Observation, len(shards))

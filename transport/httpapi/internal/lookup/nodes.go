@@ -2,10 +2,13 @@ package lookup
 
 import (
 	"cmp"
+	"context"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -29,4 +32,10 @@ func (l *Reader) RunNodes(selection *model.RunSelection, nodes []*model.Node) ap
 		list.Elsewhere = selection.Elsewhere
 	}
 	return list
+}
+
+// NodeStates is like the method of the Monitor, but lets other readers work while it waits for the leader.
+func (l *Reader) NodeStates(ctx context.Context) health.NodeStates {
+	defer limits.Pause(ctx)()
+	return l.Monitor.NodeStates(ctx)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -24,12 +25,13 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 	a.Lookup.Gather(r.Context(), caller.View, &h)
 	h.WithReplacedRuns = a.Lookup.State(h.View).WithReplacedRuns
 	respond.SetIndex(w, h.View.Index())
-	body, err := respond.EncodeJSON(h.Check())
-	if err != nil {
+	return limits.Hold(r.Context(), func() error {
+		body, err := respond.EncodeJSON(h.Check())
+		if err == nil {
+			respond.SendJSON(w, http.StatusOK, []byte(caller.Scope().HideHolders(string(body))))
+		}
 		return err
-	}
-	respond.SendJSON(w, http.StatusOK, []byte(caller.Scope().HideHolders(string(body))))
-	return nil
+	})
 }
 
 func healthQueryOf(q url.Values) (h health.Health, err error) {

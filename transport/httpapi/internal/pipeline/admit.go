@@ -119,3 +119,16 @@ func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), er
 func (a *Pipeline) View(r *http.Request) *fsm.View {
 	return auth.CallerOf(r).View(a.Store.Read())
 }
+
+// InTurns makes the requests of a route share the readers' part of the processors. Responses are written in turns, and h
+// takes turns for its other work.
+func (a *Pipeline) InTurns(route string, h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		r = r.WithContext(a.Limits.Processors.Admit(r.Context(), auth.CallerOf(r).Subject(), route))
+		if tracked, ok := w.(*respond.TrackedWriter); ok {
+			tracked.Request = r
+			tracked.ResponseWriter.(*stallWriter).ctx = r.Context()
+		}
+		return h(w, r)
+	}
+}

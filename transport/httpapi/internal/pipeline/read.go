@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -78,20 +79,34 @@ func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handl
 
 // evaluate runs a read and returns the encoded result. A request for a large page may first have to wait for others.
 func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte, index uint64, err error) {
-	release, err := a.turn(r, b)
+	release, err := a.admitPage(r, b)
 	if err != nil {
 		return nil, 0, err
 	}
 	defer release()
-	result, index, err := a.compute(r, read, b)
+	result, index, err := a.compute(r, inTurn(r.Context(), read), b)
 	if err != nil {
 		return nil, 0, err
 	}
-	body, err = respond.EncodeJSON(result.Body)
-	if scope := auth.CallerOf(r).Scope(); scope != nil {
-		body = []byte(scope.HideHolders(string(body)))
-	}
+	err = limits.Hold(r.Context(), func() (err error) {
+		body, err = respond.EncodeJSON(result.Body)
+		if scope := auth.CallerOf(r).Scope(); scope != nil {
+			body = []byte(scope.HideHolders(string(body)))
+		}
+		return err
+	})
 	return body, index, err
+}
+
+// inTurn returns a Reader that takes a turn for each call of read.
+func inTurn(ctx context.Context, read Reader) Reader {
+	return func(v Views) (reply Reply, err error) {
+		err = limits.Hold(ctx, func() (err error) {
+			reply, err = read(v)
+			return err
+		})
+		return reply, err
+	}
 }
 
 // Replayed waits at most replayWait for a newly started node to catch up with the log, so that it serves no old state.

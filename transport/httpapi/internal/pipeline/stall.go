@@ -8,6 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 const (
@@ -24,6 +26,8 @@ const (
 // the memory of its response. A client that reads slowly, or that waits long for data, receives the whole response.
 type stallWriter struct {
 	http.ResponseWriter
+	// ctx is the context of a request that writes in turns. See Pipeline.InTurns.
+	ctx    context.Context
 	ctl    *http.ResponseController
 	limit  time.Duration
 	unsent *unsent
@@ -37,7 +41,7 @@ type stallWriter struct {
 }
 
 func newStallWriter(w http.ResponseWriter, limit time.Duration, u *unsent) *stallWriter {
-	return &stallWriter{ResponseWriter: w, ctl: http.NewResponseController(w), limit: limit, unsent: u}
+	return &stallWriter{ResponseWriter: w, ctx: context.Background(), ctl: http.NewResponseController(w), limit: limit, unsent: u}
 }
 
 // extend restarts the write timeout. It ignores errors, because the following write then fails too.
@@ -67,10 +71,10 @@ func (w *stallWriter) setDeadline() {
 }
 
 func (w *stallWriter) Write(b []byte) (written int, err error) {
-	w.extend()
 	if len(b) <= stallPiece {
-		return w.ResponseWriter.Write(b)
+		return w.writePiece(b)
 	}
+	w.extend()
 	w.large = true
 	w.unsent.add(w, len(b))
 	defer func() {
@@ -79,16 +83,22 @@ func (w *stallWriter) Write(b []byte) (written int, err error) {
 	}()
 	for written < len(b) && err == nil {
 		var n int
-		w.extend()
-		n, err = w.ResponseWriter.Write(b[written:min(len(b), written+stallPiece)])
+		n, err = w.writePiece(b[written:min(len(b), written+stallPiece)])
 		written += n
 		w.unsent.sent(n)
 	}
 	return written, err
 }
 
+func (w *stallWriter) writePiece(b []byte) (int, error) {
+	defer limits.Send(w.ctx)()
+	w.extend()
+	return w.ResponseWriter.Write(b)
+}
+
 // FlushError implements flushing for http.ResponseController.
 func (w *stallWriter) FlushError() error {
+	defer limits.Send(w.ctx)()
 	w.extend()
 	return w.ctl.Flush()
 }
@@ -180,20 +190,18 @@ func (u *unsent) awaitRoom(ctx context.Context) error {
 // largePage is the number of rows from which a page counts as large. Only a few large pages are computed at once.
 const largePage = 1000
 
-// turn waits until a read may begin. Only requests for large pages wait, because computing hundreds at once would take
+// admitPage waits until a read may begin. Only requests for large pages wait, because computing hundreds at once would take
 // even more memory than their unsent responses. Blocking reads are exempt, because they would hold up others while
 // idle. The caller must call release exactly once.
-func (a *Pipeline) turn(r *http.Request, b block) (release func(), err error) {
+func (a *Pipeline) admitPage(r *http.Request, b block) (release func(), err error) {
 	rows, err := strconv.Atoi(r.URL.Query().Get("per_page"))
 	if err != nil || rows < largePage || b.wait > 0 {
 		return func() {}, nil
 	}
-	select {
-	case a.Limits.Large <- struct{}{}:
-	case <-r.Context().Done():
-		return nil, r.Context().Err()
+	release, err = a.Limits.AwaitLarge(r.Context())
+	if err != nil {
+		return nil, err
 	}
-	release = func() { <-a.Limits.Large }
 	if err := a.unsent.awaitRoom(r.Context()); err != nil {
 		release()
 		return nil, err

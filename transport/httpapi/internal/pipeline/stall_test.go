@@ -78,7 +78,7 @@ func TestCrowdedStall(t *testing.T) {
 		page := httptest.NewRequest("GET", "/v1/runs?per_page=10000", nil)
 		turn := func() time.Duration {
 			began := time.Now()
-			release, err := a.turn(page, block{})
+			release, err := a.admitPage(page, block{})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -43,8 +43,12 @@ func (e *ReadEncoder) encode(h http.Header, r *http.Request, body []byte) (statu
 		return http.StatusOK, body
 	}
 	defer release()
-	h.Set("Content-Encoding", "gzip")
-	return http.StatusOK, e.compress(body)
+	_ = limits.Hold(r.Context(), func() error { // without a turn, the response is sent uncompressed
+		h.Set("Content-Encoding", "gzip")
+		body = e.compress(body)
+		return nil
+	})
+	return http.StatusOK, body
 }
 
 // compress ignores errors: the level is valid, and a buffer takes everything.

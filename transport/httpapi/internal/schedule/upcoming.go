@@ -39,12 +39,11 @@ func (a *API) GetUpcoming(r *http.Request) (pipeline.Reader, error) {
 		if err := a.forecastNodes(&q, v.Now, r.URL.Query()["without"]); err != nil {
 			return pipeline.Reply{}, err
 		}
-		select { // each forecast takes memory for every job
-		case a.Limits.Large <- struct{}{}:
-			defer func() { <-a.Limits.Large }()
-		case <-r.Context().Done():
-			return pipeline.Reply{}, r.Context().Err()
+		release, err := a.Limits.AwaitLarge(r.Context()) // each forecast takes memory for every job
+		if err != nil {
+			return pipeline.Reply{}, err
 		}
+		defer release()
 		answer, err := forecast.Make(v.Now, q)
 		return pipeline.Reply{Body: answer}, err
 	}, err
