@@ -113,15 +113,20 @@ func (c *Client) agent(ctx context.Context) (*url.URL, error) {
 		urls = behind
 	}
 	found, ready, err := c.findAgent(ctx, urls)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case ready:
-		c.agents.chosen.Store(found)
-	default:
-		c.agents.spare.Store(&spare{found, time.Now().Add(spareFor)})
 	}
+	c.agents.use(found, ready)
 	return found, nil
+}
+
+// use selects an agent that has responded. One that is not ready is used only for a while.
+func (a *agents) use(u *url.URL, ready bool) {
+	if ready {
+		a.chosen.Store(u)
+	} else {
+		a.spare.Store(&spare{u, time.Now().Add(spareFor)})
+	}
 }
 
 // answer is what has come of asking an agent.

@@ -22,7 +22,7 @@ const restoreTimeout = 12 * time.Hour
 // Backup returns the state and the archive of the cluster as a stream, which the caller must close. Use fsm.VerifyBackup to check
 // that the backup is complete. If stale is true, the agent returns its own replica, which works without a leader.
 func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) {
-	resp, err := c.send(ctx, request{method: http.MethodGet, path: BackupPath, query: queryOf("stale", ifTrue(stale))})
+	resp, err := c.send(ctx, request{method: http.MethodGet, path: BackupPath, query: queryOf("stale", ifTrue(stale)), unresumable: true})
 	if err != nil {
 		return nil, err
 	}

@@ -79,7 +79,7 @@ type Client struct {
 //
 // If addr is a comma-separated list, the client uses the first agent that responds. A DNS name with several addresses
 // stands for an agent at each address. A service name, such as _rota._tcp.example.com, stands for the agents in its SRV
-// records.
+// records. If the agent fails while a read waits for it, the read moves to another one.
 func NewClient(addr string) (*Client, error) {
 	resolver := dnsname.System()
 	dialer := &net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second, Resolver: resolver}
@@ -161,6 +161,8 @@ type request struct {
 	stream io.Reader
 	// wait is for how long the server was asked to hold the answer back.
 	wait time.Duration
+	// unresumable is set for a stream that another agent cannot continue.
+	unresumable bool
 	// onlyTLS: nobody else may read it.
 	onlyTLS bool
 	// onlyLoopback allows a plain connection only to this machine.
@@ -280,14 +282,15 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	req.Header.Set("Accept", "application/json")
 	req.Header.Set(HeaderClientFormat, strconv.Itoa(model.Format))
 	maps.Copy(req.Header, r.header)
-	resp, err := c.do(req, base)
-	if errors.Is(err, errPlain) {
+	resp, err := c.doWatched(req, base, !r.unresumable)
+	switch {
+	case errors.Is(err, errPlain):
 		return nil, err
-	}
-	if err != nil {
-		if notConnected(err) && c.agents.leave(base) {
-			err = fmt.Errorf("%w: %w", errOther, err)
-		}
+	case errors.Is(err, errAgentLost):
+		return nil, fmt.Errorf("%w; %w", input.WithoutURL(err), errOther)
+	case notConnected(err) && c.agents.leave(base):
+		return nil, c.broken(r, fmt.Errorf("%w: %w", errOther, err))
+	case err != nil:
 		return nil, c.broken(r, err)
 	}
 	if err := c.checkAgent(ctx, r, resp.Header); err != nil {

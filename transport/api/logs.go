@@ -84,6 +84,8 @@ type logReader struct {
 	// tail is how many bytes came of an output of which the cluster has only the end;
 	// -1: it has all.
 	tail int
+	// lateStart is true if a stream began after its first byte.
+	lateStart bool
 	// mixed is true if the response has the replicated end of the output.
 	mixed bool
 
@@ -168,6 +170,7 @@ func (l *logReader) take(c LogChunk) {
 	if begun && c.Offset > next {
 		l.gaps[c.Stream] = l.gaps[c.Stream].with(next, c.Offset)
 	}
+	l.lateStart = l.lateStart || !begun && c.Offset > 0
 	known := max(0, min(next-c.Offset, int64(len(c.Data))))
 	if l.left = c.Data[known:]; len(l.left) > 0 {
 		l.some, l.broke = true, time.Time{}
@@ -249,6 +252,13 @@ func (l *logReader) broken(cause error) error {
 func StreamsMixed(log io.Reader) bool {
 	l, ok := log.(*logReader)
 	return ok && l.mixed
+}
+
+// BeginningOmitted reports whether a reader from [Client.Logs] began after the first byte of the output. Unless the query
+// selects a part, the output had then already exceeded the task's output_limit.
+func BeginningOmitted(log io.Reader) bool {
+	l, ok := log.(*logReader)
+	return ok && l.lateStart
 }
 
 // Close implements io.Closer.

@@ -26,7 +26,7 @@ type MonitorQuery struct {
 }
 
 // Monitor streams the lines that an agent logs from now on, until ctx is canceled. If the stream ends earlier, reading
-// it returns an error. The caller must close it.
+// it returns an error, and the next call goes to an agent that responds. The caller must close it.
 func (c *Client) Monitor(ctx context.Context, query MonitorQuery) (io.ReadCloser, error) {
 	form := "text/plain"
 	if query.JSON {
@@ -36,7 +36,7 @@ func (c *Client) Monitor(ctx context.Context, query MonitorQuery) (io.ReadCloser
 	timeout := time.AfterFunc(monitorStartsWithin, cancel)
 	resp, err := c.send(ctx, request{ //nolint:bodyclose // the caller closes it
 		method: http.MethodGet, path: MonitorPath, header: http.Header{"Accept": {form}},
-		query: queryOf("node", query.Node, "log_level", query.Level),
+		query: queryOf("node", query.Node, "log_level", query.Level), unresumable: query.Node == "",
 	})
 	if !timeout.Stop() && err != nil {
 		err = fmt.Errorf("the agent at %s did not respond within %s; it may be frozen or overloaded: %w", c.Addr(), monitorStartsWithin, context.DeadlineExceeded)
