@@ -52,6 +52,31 @@ func TestTruncatedLogs(t *testing.T) {
 	}
 }
 
+// TestOutputThatIsTheResultMustBeWhole follows a run that succeeds, and whose output loses a part before it is read.
+func TestOutputThatIsTheResultMustBeWhole(t *testing.T) {
+	for name, offsets := range map[string][]int64{"whole": {0, 4}, "gap": {0, 500}, "beginning": {496, 500}} {
+		run := stateOf(model.RunSucceeded, true)
+		run.Tasks[0].Items[0].State = model.ShardSucceeded
+		serve(t, map[string]http.HandlerFunc{
+			"POST /v1/jobs/nightly/run": answer(201, run),
+			"POST /v1/commands":         answer(201, run),
+			"GET /v1/runs/" + waitingID: answer(200, run),
+			"GET /v1/runs/" + waitingID + "/logs": func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("Content-Type", api.ChunkType)
+				for _, offset := range offsets {
+					_ = json.NewEncoder(w).Encode(api.LogChunk{Stream: "stdout", Offset: offset, Data: []byte("one\n")})
+				}
+			},
+		})
+		for args, isResult := range map[string]bool{"run nightly --follow -q": true, "run --node n1 -- true": true, "run nightly --follow": false} {
+			got, whole := execute(t.Context(), "", strings.Fields(args)...), name == "whole"
+			if (got.code == app.ExitFailed) != (isResult && !whole) || got.stdout != "one\none\n" || strings.Contains(got.stderr, "The output of") == whole {
+				t.Errorf("%s, rota %s: %v", name, args, got)
+			}
+		}
+	}
+}
+
 func TestFollowedRunIsDeleted(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{
 		"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {

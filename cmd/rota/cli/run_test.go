@@ -215,9 +215,9 @@ func TestLogsOfALostNode(t *testing.T) {
 		},
 	})
 	got := execute(t.Context(), "", "logs", "abcdef", "-f")
-	if got.code != 0 || !strings.HasSuffix(got.stdout, "second\n") ||
+	if got.code != 1 || !strings.HasSuffix(got.stdout, "second\n") ||
 		got.stderr != "The output of crunch, shard 0, attempt 1 is incomplete: node n2 cannot be asked.\n"+
-			"crunch, shard 0, attempt 1 has ended: the node was lost; attempt 2 follows.\n" {
+			"crunch, shard 0, attempt 1 has ended: the node was lost; attempt 2 follows.\nError: the output is not complete.\n" {
 		t.Errorf("got %v", got)
 	}
 }

@@ -59,6 +59,8 @@ type follower struct {
 	names map[string]string
 	// incomplete: some output broke off, or could not be had.
 	incomplete bool
+	// truncated is set if output_limit has removed the beginning of some output before it was printed.
+	truncated bool
 	// firstAsked has, by node ID, when output was first requested from a node that has not responded since.
 	firstAsked map[string]time.Time
 	// firstStarting has, by node ID, when a request for output was first refused because a node had not caught up. The
@@ -195,7 +197,7 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 	}
 	q.Task, q.Shard, q.Attempt = a.ref.Task, a.ref.Shard, a.ref.Attempt
 	out := &checkedWriter{w: f.out}
-	err := f.stream(ctx, out, a, q)
+	err := f.stream(ctx, out, &a, q)
 	if out.midLine && (header && f.standalone || f.ofHost) {
 		fmt.Fprintln(out) // the next header begins a line
 	}
@@ -207,6 +209,7 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 	}
 	if err == nil {
 		if a.truncated && q.Tail == 0 && (q.Lines == 0 || out.lines < q.Lines) {
+			f.truncated = true
 			_, err = fmt.Fprintf(f.notes, "The output of %s exceeded output_limit, so only its end was kept.\n", a.title())
 		}
 		return err
@@ -216,7 +219,7 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 			return runIsGone(a.ref.RunID)
 		}
 	}
-	f.incomplete = f.incomplete || !q.Follow // a command that follows the run continues with the other attempts
+	f.incomplete = true
 	_, err = fmt.Fprintf(f.notes, "The output of %s is incomplete: %s\n", a.title(), whyIncomplete(err))
 	return err
 }
@@ -231,8 +234,9 @@ func whyIncomplete(err error) string {
 }
 
 // stream copies the output of an attempt to out. While it follows a running attempt, a streamWatch reports an
-// unreachable node and ends the wait for output that can no longer arrive.
-func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.LogQuery) error {
+// unreachable node and ends the wait for output that can no longer arrive. It sets a.truncated if the output has
+// lost its beginning, which the run shows only after the attempt has ended.
+func (f *follower) stream(ctx context.Context, out io.Writer, a *attempt, q api.LogQuery) error {
 	noteUnreachable := sync.OnceFunc(func() {
 		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its latest output. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
 	})
@@ -240,7 +244,7 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 		return f.copy(out, bytes.NewReader(a.output))
 	}
 	if a.fetched != nil {
-		return f.copyResponse(out, a, q, bytes.NewReader(a.fetched.text), func() bool { return a.fetched.mixed })
+		return f.copyResponse(out, *a, q, bytes.NewReader(a.fetched.text), func() bool { return a.fetched.mixed })
 	}
 	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
 	if q.Follow && !a.ended {
@@ -248,11 +252,11 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 		ctx, stop = watch.start(ctx)
 		defer stop()
 	}
-	body, err := f.open(ctx, a, q, noteUnreachable)
+	body, err := f.open(ctx, *a, q, noteUnreachable)
 	if err == nil {
-		err = f.copyResponse(out, a, q, watchedReader{body, watch}, func() bool { return api.StreamsMixed(body) })
+		err = f.copyResponse(out, *a, q, watchedReader{body, watch}, func() bool { return api.StreamsMixed(body) })
 		body.Close()
-		f.incomplete = f.incomplete || err != nil
+		a.truncated = a.truncated || !selectsPart(q) && api.BeginningOmitted(body)
 	}
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -56,7 +56,7 @@ func (f *follower) printCall(ctx context.Context, a attempt, q api.LogQuery) (er
 	} else if run, _, err = f.client.Run(ctx, a.calledRun, api.Read{}); err == nil {
 		err = f.printCalled(ctx, &called, &run)
 	}
-	f.incomplete = called.incomplete
+	f.incomplete, f.truncated = called.incomplete, called.truncated
 	switch code := api.ErrorCode(err); {
 	case code == api.CodeNotFound || code == api.CodeForbidden:
 		f.incomplete = true

@@ -56,7 +56,7 @@ func (f *follower) printHosts(ctx context.Context, feed func(context.Context, *h
 	group.Go(func() error { return feed(ctx, p) })
 	err := group.Wait()
 	for _, h := range p.hosts {
-		f.incomplete = f.incomplete || h.f.incomplete
+		f.incomplete, f.truncated = f.incomplete || h.f.incomplete, f.truncated || h.f.truncated
 	}
 	return err
 }

@@ -85,7 +85,7 @@ The output comes from the node that ran the attempt. If that node is gone or doe
 within five seconds, the command reads the copy on another server or in the output store.
 Without a copy, it prints the last 4 KiB of each attempt that has ended. With -f, it waits up to
 a minute for the node of a running attempt, and continues at the same byte when a connection
-breaks or an agent is replaced.
+breaks or an agent is replaced. If the server fails, it continues through another one in --addr.
 
 The exit code is 1 if some of the output is missing, or if no line matches. The reason is
 printed to standard error. Output that the task's output_limit cut off is also noted there, but

@@ -56,11 +56,15 @@ of --tz. Until it starts, the run is pending and affects no other run. "rota run
 "rota cancel" cancels it. The run uses the version of the job that is current when you request
 it.
 
+With --follow -q, the output is the result, so the exit code is also 1 if some of it is missing.
+A task can outrun its reader once it has printed more than its output_limit.
+
 With a command after --, run that command once on each selected node, without a job. This requires
 the right to apply jobs. A single argument is a script for bash, and several arguments are a program
 with its arguments. The output is printed with the name of its node, unless you pass --wait. The
-exit code is 0 only if the command has succeeded on every selected node that is in service. If
-standard input is a pipe or a file, pass it on with --stdin, or add </dev/null.`
+exit code is 0 only if the command has succeeded on every selected node that is in service, and
+no output is missing. If standard input is a pipe or a file, pass it on with --stdin, or add
+</dev/null.`
 
 func runCommand(a *app.App) *cobra.Command {
 	var o runOptions
@@ -309,7 +313,7 @@ func watchRun(a *app.App, cmd *cobra.Command, client *api.Client, started *api.R
 	default:
 		fmt.Fprintln(notes, startSentence(cmd.Context(), a, client, started, o, done))
 	}
-	run, err := untilEnd(a, cmd, client, started.ID, o)
+	run, whole, err := untilEnd(a, cmd, client, started.ID, o)
 	if api.ErrorCode(err) == api.CodeNotFound {
 		return runIsGone(started.ID)
 	}
@@ -329,15 +333,26 @@ func watchRun(a *app.App, cmd *cobra.Command, client *api.Client, started *api.R
 	if run.State != model.RunSucceeded {
 		return fmt.Errorf("%w: \"rota status %s\" shows why", errRunFailed, run.ID)
 	}
+	if o.quiet && !whole { // the output is the result
+		return succeededIncomplete(&run)
+	}
 	return nil
 }
 
-func untilEnd(a *app.App, cmd *cobra.Command, client *api.Client, id string, o runOptions) (api.Run, error) {
+// succeededIncomplete is the error for a run that has succeeded, but whose output was not all printed.
+func succeededIncomplete(run *api.Run) error {
+	return fmt.Errorf("%w, although run %s has succeeded: \"rota logs %[2]s\" prints what is stored", errIncomplete, run.ID)
+}
+
+// untilEnd returns a run once it has ended. whole is false if the command follows the run and has missed some output.
+func untilEnd(a *app.App, cmd *cobra.Command, client *api.Client, id string, o runOptions) (run api.Run, whole bool, err error) {
 	if !o.follow {
-		return waitRun(cmd.Context(), client, id)
+		run, err = waitRun(cmd.Context(), client, id)
+		return run, true, err
 	}
 	f := &follower{client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(), raw: o.raw, quiet: o.quiet, now: a.Now}
-	return f.follow(cmd.Context(), id)
+	run, err = f.follow(cmd.Context(), id)
+	return run, !f.incomplete && !f.truncated, err
 }
 
 // endSentence reports how a run has ended. It omits the duration of a retried run, which would include the wait for

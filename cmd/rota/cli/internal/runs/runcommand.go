@@ -113,7 +113,7 @@ func (f *adHocFlags) run(a *app.App, cmd *cobra.Command, client *api.Client, wor
 		fmt.Fprintf(notes, "Run %s has been started.\n", started.ID)
 	}
 	o.follow = !a.JSON() && !o.wait
-	run, err := untilEnd(a, cmd, client, started.ID, o)
+	run, whole, err := untilEnd(a, cmd, client, started.ID, o)
 	if errors.Is(err, context.Canceled) {
 		fmt.Fprintf(notes, "The command continues; \"rota cancel %s\" stops it.\n", started.ID)
 	}
@@ -123,7 +123,10 @@ func (f *adHocFlags) run(a *app.App, cmd *cobra.Command, client *api.Client, wor
 	if err := a.Show(cmd, run, func(*app.Output) {}); err != nil {
 		return err
 	}
-	return summarizeCommand(notes, &run, o.quiet)
+	if err := summarizeCommand(notes, &run, o.quiet); err != nil || whole {
+		return err
+	}
+	return succeededIncomplete(&run)
 }
 
 // summarizeCommand reports the result on each node. It returns an error unless the command has succeeded on all of them.

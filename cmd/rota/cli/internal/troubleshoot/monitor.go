@@ -3,9 +3,11 @@ package troubleshoot
 import (
 	"bufio"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -45,9 +47,8 @@ read, the stream reports how many were dropped.`,
 			if err != nil {
 				return err
 			}
-			defer log.Close()
 			fmt.Fprintln(cmd.ErrOrStderr(), "Streaming the agent's log. Press Ctrl-C to stop.")
-			err = printLog(cmd.OutOrStdout(), log)
+			err = followLog(cmd, client, q, log)
 			if cmd.Context().Err() != nil {
 				return cmd.Context().Err()
 			}
@@ -60,6 +61,26 @@ read, the stream reports how many were dropped.`,
 	flags.BoolVar(&q.JSON, "json", false, "print one JSON object per line, like -o json")
 	return cmd
 }
+
+// followLog prints and closes a log. If the log of a named node breaks off, it continues through any server that responds.
+// Without a name, another server would send its own log instead.
+func followLog(cmd *cobra.Command, client *api.Client, q api.MonitorQuery, log io.ReadCloser) error {
+	for {
+		began := time.Now()
+		ended := printLog(cmd.OutOrStdout(), log)
+		log.Close()
+		if q.Node == "" || !errors.Is(ended, errLogEnded) || time.Since(began) < time.Second {
+			return ended
+		}
+		var err error
+		if log, err = client.Monitor(cmd.Context(), q); err != nil {
+			return fmt.Errorf("%w; then: %w", ended, err)
+		}
+		fmt.Fprintf(cmd.ErrOrStderr(), "The stream broke off, and continues through %s. Lines may be missing here.\n", client.Addr())
+	}
+}
+
+var errLogEnded = errors.New("the log stream ended, because the agent stopped or is not responding, or the token was revoked")
 
 // printLog prints a log line by line until it breaks off. A terminal gets lines that are safe
 // for it: they hold names and errors that others have written.
@@ -76,5 +97,5 @@ func printLog(to io.Writer, log io.Reader) error {
 			return err
 		}
 	}
-	return fmt.Errorf("the log stream ended, because the agent stopped or is not responding, or the token was revoked: %w", cmp.Or(lines.Err(), io.EOF))
+	return fmt.Errorf("%w: %w", errLogEnded, cmp.Or(lines.Err(), io.EOF))
 }
