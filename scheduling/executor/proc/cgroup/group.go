@@ -17,16 +17,16 @@ import (
 // hierarchies. A nil Group is an attempt without one; every method may be called
 // on it. The methods of one Group must not be called concurrently.
 type Group struct {
-	limits    Limits
-	slots     *slots
-	slot      *slot     // a group that is used again; nil: one of its own
-	dirs      []string  // the first one is that by which it is tracked
-	enter     []Passage // version 1, by thread
-	fd        int       // version 2, by clone3; -1: none; the slot's, if there is one
-	memory    string    // the directory whose limit it is; empty: none
-	pids      string
-	oomEvents *int // a descriptor, see watchOOM; nil: none
-	pidsV1    bool // its limit still holds a place for the thread that forks
+	limits Limits
+	slots  *slots
+	slot   *slot     // a group that is used again; nil: one of its own
+	dirs   []string  // the first one is that by which it is tracked
+	enter  []Passage // version 1, by thread
+	fd     int       // version 2, by clone3; -1: none; the slot's, if there is one
+	memory string    // the directory whose limit it is; empty: none
+	pids   string
+	nested *nestedOOM // nil unless the attempt may create groups of version 1 below its own
+	pidsV1 bool       // its limit still holds a place for the thread that forks
 }
 
 // open lets processes be born in a version 2 directory of the group.
@@ -159,7 +159,7 @@ func (g *Group) outOfMemory() (killed, atLimit bool) {
 	if events := of("memory.events"); events != "" { // version 2
 		return counter(events, "oom_kill") > 0, counter(events, "oom") > 0
 	}
-	if counter(of("memory.oom_control"), "oom_kill") == 0 && !g.sawOOM() {
+	if counter(of("memory.oom_control"), "oom_kill") == 0 && !g.nested.killed() {
 		return false, false
 	}
 	// Newer kernels do not count failures to stay within a limit of version 1. The most that
@@ -190,7 +190,8 @@ func (g *Group) Remove() (gone bool) {
 		return true
 	}
 	g.release()
-	g.unwatchOOM()
+	g.nested.close()
+	g.nested = nil
 	if g.slot != nil {
 		if !g.slots.give(g.slot) {
 			return false
