@@ -31,13 +31,13 @@ func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 	req.Argv, req.Env, req.Dir = []string{proc.Podman}, environ(env), ""
 }
 
-// pullPolicy returns podman's policy for a container. By default, an image whose name stands for its newest version is
-// pulled if the registry has another one. With that policy, podman uses the node's copy if the registry is unreachable.
+// pullPolicy returns the policy for a container. By default, an image whose name stands for its newest version is
+// pulled if the registry has another one.
 func pullPolicy(c *model.Container) string {
 	_, version, hasVersion := strings.Cut(path.Base(c.Image), ":") // a tag or a digest
 	builtOnNode := strings.HasPrefix(c.Image, "localhost/")
 	if c.Pull == "" && (!hasVersion || version == "latest") && !builtOnNode {
-		return "newer"
+		return podman.PullNewer
 	}
 	return c.Pull
 }

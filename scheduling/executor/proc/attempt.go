@@ -51,6 +51,7 @@ type attempt struct {
 	// container is true if the forked process is a container monitor. failure is its report of why the container never ran.
 	container bool
 	failure   string
+	imageNote string // the monitor's note that the container's image may be outdated
 	killer    podman.Killer
 	firstKill time.Time // when SIGKILL was first sent
 
@@ -174,6 +175,7 @@ func (a *attempt) wrapUp() *Result {
 	r := a.collect(false)
 	r.addContainerFailure(a.failure)
 	r.addVerdict(verdict, a.limits)
+	r.addNote(a.imageNote)
 	r.addNote(a.left)
 	if leftErr != nil {
 		r.addError(leftErr.Error())

@@ -95,7 +95,7 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	var sealed any = order
 	if a.container {
 		order.Env = req.Env // omit ROTA_MARK, because podman's per-user processes do not belong to the attempt
-		sealed = podman.Order{Order: order, Container: *req.Container, Attempt: a.id}
+		sealed = podman.Order{Order: order, Container: *req.Container, Attempt: a.id, ChecksDir: m.imageChecks}
 	}
 	control, err := pidns.Prepare(sealed)
 	if err != nil {
@@ -179,7 +179,7 @@ func (a *attempt) listen() (ended bool) {
 			return true
 		case msg.Kind == pidns.Ended:
 			status := unix.WaitStatus(msg.Status)
-			a.verdict = &status
+			a.verdict, a.imageNote = &status, msg.Text
 			return true
 		case msg.Kind == pidns.Failed && a.container:
 			a.failure = msg.Text

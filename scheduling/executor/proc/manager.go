@@ -59,6 +59,7 @@ type Manager struct {
 	boot      string
 	instance  string // a random prefix that makes Marker values unique on the host
 
+	imageChecks string        // the directory for podman.Order.ChecksDir
 	killTimeout time.Duration // how long a process may survive SIGKILL before it counts as unkillable
 
 	journal  *journal
@@ -144,6 +145,9 @@ func (m *Manager) open(ctx context.Context, dir string) (err error) {
 	}
 	m.oomProtected = isOOMProtected()
 	if m.boot, err = BootID(); err != nil {
+		return err
+	}
+	if m.imageChecks, err = filepath.Abs(filepath.Join(dir, "images")); err != nil {
 		return err
 	}
 	if m.null, err = os.Open(os.DevNull); err != nil {

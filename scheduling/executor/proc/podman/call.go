@@ -20,7 +20,12 @@ type call struct {
 	input string   // the content of envFile
 	// stoppable: it takes as long as it needs, and ends with the attempt. Others end after cleanupTimeout.
 	stoppable bool
+	// giveUp, if it is set, is called at least every callPause. Podman is killed when it returns true.
+	giveUp func(stderr *os.File) bool
 }
+
+// callPause is how often the time limits of a call are checked.
+const callPause = 250 * time.Millisecond
 
 // maxAnswer bounds what is read of podman's output.
 const maxAnswer = 1 << 20
@@ -44,8 +49,8 @@ func (m *monitor) call(c call) (string, error) {
 		return "", err
 	}
 	began := time.Now()
-	status := m.wait(pid, func() bool {
-		return c.stoppable && m.stopped || !c.stoppable && time.Since(began) >= cleanupTimeout
+	status := m.wait(pid, callPause, func() bool {
+		return c.stoppable && m.stopped || !c.stoppable && time.Since(began) >= cleanupTimeout || c.giveUp != nil && c.giveUp(files[1])
 	})
 	if status.ExitStatus() != 0 {
 		return "", complaint(content(files[1]), status)
@@ -88,9 +93,9 @@ func (m *monitor) fork(attr *syscall.ProcAttr, args ...string) (int, error) {
 	return pid, nil
 }
 
-// wait returns how a child ended. It calls act at each event, at least once in cleanupTimeout, and every pollPause once the
+// wait returns how a child ended. It calls act at each event, at least once in pause, and every pollPause once the
 // attempt is to end. If that returns true, the child is killed and not waited for.
-func (m *monitor) wait(pid int, act func() (giveUp bool)) syscall.WaitStatus {
+func (m *monitor) wait(pid int, pause time.Duration, act func() (giveUp bool)) syscall.WaitStatus {
 	for {
 		if status, ended := m.reap(pid); ended {
 			return status
@@ -99,18 +104,23 @@ func (m *monitor) wait(pid int, act func() (giveUp bool)) syscall.WaitStatus {
 			_ = unix.Kill(-pid, unix.SIGKILL) // it is not reaped yet
 			return syscall.WaitStatus(unix.SIGKILL)
 		}
-		pause, orphaned := cleanupTimeout, m.orphaned
-		if m.stopped {
-			pause, orphaned = pollPause, nil
-		}
-		select {
-		case <-m.children:
-		case <-time.After(pause):
-		case <-m.term:
-			m.stopped = true
-		case <-orphaned:
-			m.stopped = true
-		}
+		m.sleep(pause)
+	}
+}
+
+// sleep waits for a pause, the end of a child, or a reason to stop. Once the attempt is to end, the pause is pollPause.
+func (m *monitor) sleep(pause time.Duration) {
+	orphaned := m.orphaned
+	if m.stopped {
+		pause, orphaned = pollPause, nil
+	}
+	select {
+	case <-m.children:
+	case <-time.After(pause):
+	case <-m.term:
+		m.stopped = true
+	case <-orphaned:
+		m.stopped = true
 	}
 }
 

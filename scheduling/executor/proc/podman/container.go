@@ -1,7 +1,6 @@
 package podman
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -20,7 +19,7 @@ type Container struct {
 	// Dir and User are those in the container.
 	Dir  string `json:"dir,omitempty"`
 	User string `json:"user,omitempty"`
-	// Volumes, Network and Pull are as podman takes them.
+	// Volumes, Network and Pull are as podman takes them, except for PullNewer.
 	Volumes []string `json:"volumes,omitempty"`
 	Network string   `json:"network,omitempty"`
 	Pull    string   `json:"pull,omitempty"`
@@ -34,6 +33,8 @@ type Order struct {
 	Container Container
 	// Attempt names the attempt, for people who list containers.
 	Attempt string
+	// ChecksDir is where the monitors of a node record when they have checked an image for a newer version.
+	ChecksDir string
 }
 
 // Labels of a container: the pid of its monitor, and its attempt.
@@ -51,7 +52,7 @@ func (o *Order) createArgs(name string, monitor int, cgroups, byName []string) [
 	c := &o.Container
 	args := slices.Concat([]string{
 		"create", "--quiet", "--name=" + name, fmt.Sprintf("--label=%s=%d", monitorLabel, monitor), "--label=" + attemptLabel + "=" + o.Attempt,
-		"--pull=" + cmp.Or(c.Pull, "missing"), "--env-file=" + envFile,
+		"--pull=" + c.createPolicy(), "--env-file=" + envFile,
 		"--log-driver=passthrough", // the attempt's own pipes
 		"--init", "--pid=private",  // the first process of a namespace would ignore a SIGTERM
 		"--no-healthcheck", "--systemd=false", "--sdnotify=ignore", // nothing for systemd to run

@@ -12,7 +12,8 @@
 //	                  `-------------------`--> failed: the container never ran
 //
 // The attempt counts as started once the monitor has started. A slow image pull therefore counts toward the attempt's
-// timeout and not toward the expiry of its start, and a kill or a lapse of contact aborts the pull.
+// timeout and not toward the expiry of its start, and a kill or a lapse of contact aborts the pull. For
+// [PullNewer], the monitor first updates the node's copy of the image with "podman pull", at most every few minutes.
 //
 // Only "podman start" runs in the attempt's cgroup, together with conmon and the container. The monitor adopts them, so
 // they remain descendants of the supervisor. The attempt's limits do not apply to a pull, and the process that rootless

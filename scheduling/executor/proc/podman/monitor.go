@@ -96,6 +96,10 @@ func (m *monitor) begin() pidns.Message {
 
 // run creates and starts the container, and returns how it ended once no process of it is left.
 func (m *monitor) run() pidns.Message {
+	note := ""
+	if m.Container.Pull == PullNewer {
+		note = m.refresh()
+	}
 	err := m.create()
 	var status syscall.WaitStatus
 	if err == nil && !m.stopped {
@@ -111,7 +115,7 @@ func (m *monitor) run() pidns.Message {
 	if err != nil {
 		return pidns.Message{Kind: pidns.Failed, Text: err.Error()}
 	}
-	return pidns.Message{Kind: pidns.Ended, Status: status}
+	return pidns.Message{Kind: pidns.Ended, Status: status, Text: note}
 }
 
 // create pulls the image if need be, and makes the container.
@@ -185,7 +189,7 @@ func (m *monitor) start() (syscall.WaitStatus, error) {
 		_, _ = unix.Write(2, fmt.Appendf(nil, "rota: after the start of the container: %v\n", left))
 	}
 	heard, asked := false, false
-	return m.wait(pid, func() bool {
+	return m.wait(pid, cleanupTimeout, func() bool {
 		switch {
 		case m.isOrphaned():
 			m.killer.Kill(m.group)
