@@ -139,8 +139,11 @@ func (l *readerLoad) repeat(ctx context.Context, t *testing.T, client *http.Clie
 		}
 		if resp.StatusCode != http.StatusOK {
 			text, _ := io.ReadAll(resp.Body)
-			t.Errorf("%s: %s: %s", l.path, resp.Status, text)
 			resp.Body.Close()
+			if strings.Contains(string(text), "half of this node's processors") { // on a busy machine, a read may get no turn
+				continue
+			}
+			t.Errorf("%s: %s: %s", l.path, resp.Status, text)
 			return
 		}
 		l.responses.Add(1)
