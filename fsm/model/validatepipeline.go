@@ -62,7 +62,7 @@ func (v *validator) pipelineTask(path string, t *Task) {
 		}
 	}
 	if strings.ContainsAny(t.Shell, "\t\n\x00$") || strings.TrimSpace(t.Shell) != t.Shell && strings.Contains(t.Shell, " ") || len(t.Shell) > MaxNameLength {
-		v.add(path+" shell", `%.64q: use a program and its options, such as "/bin/sh -eu"`, t.Shell)
+		v.add(path+" shell", `%.64q: use a program and its options, such as "/bin/sh -eu", of at most %d bytes`, t.Shell, MaxNameLength)
 	}
 	v.choice(path+" script_references", t.ScriptReferences)
 	if len(t.Files) > 0 {

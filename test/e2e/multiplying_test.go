@@ -53,6 +53,14 @@ func (m *multiplied) each(format string) string {
 
 func (m *multiplied) env() string { return "env = {\n" + m.each("V%d = %q\n") + "}\n" }
 
+func (m *multiplied) holidays() string {
+	text := "BEGIN:VCALENDAR\n"
+	for i := range min(m.pieces*10, 900) {
+		text += "BEGIN:VEVENT\nDTSTART;VALUE=DATE:" + time.Date(2030, 1, 1+2*i, 0, 0, 0, 0, time.UTC).Format("20060102") + "\nEND:VEVENT\n"
+	}
+	return text + "END:VCALENDAR\n"
+}
+
 // local declares the payload as a local value in a file of its own.
 func (m *multiplied) local(name, value string) string {
 	m.files[name+".hcl"] = fmt.Sprintf("locals {\n%s = %s\n}\n", name, value)
@@ -67,12 +75,12 @@ var multipliers = map[string]func(m *multiplied){
 	"env of the task":            func(m *multiplied) { m.task += "env = { OWN = \"1\" }\n" },
 	"env of the template":        func(m *multiplied) { m.template += m.env() },
 	"notify of the defaults": func(m *multiplied) {
-		m.defaults += "notify \"exec\" {\ncommand = \"/bin/true\"\nargs = [" + m.local("c", strconv.Quote(m.text())) + "]\n}\n"
+		m.defaults += "notify \"exec\" {\non = [\"failure\"]\ncommand = \"/bin/true\"\nargs = [" + m.local("c", strconv.Quote(m.text())) + "]\n}\n"
 	},
 	"comment in the defaults":    func(m *multiplied) { m.defaults += "#" + m.text()[:min(m.pieces*m.bytes, 60_000)] + "\n" },
 	"comment above the template": func(m *multiplied) { m.template, m.shared = m.template+"\n", m.shared+m.each("# %d %s\n") },
 	"shell of the job": func(m *multiplied) {
-		m.job, m.task = m.job+"shell = "+m.local("d", strconv.Quote("/"+m.text()))+"\n", m.task+"driver = \"shell\"\n"
+		m.job, m.task = m.job+"shell = "+m.local("d", strconv.Quote("/bin/sh "+m.text()))+"\n", m.task+"driver = \"shell\"\n"
 	},
 	"local value": func(m *multiplied) { m.task += "dir = " + m.local("e", strconv.Quote("/"+m.text())) + "\n" },
 	"joined text": func(m *multiplied) { m.job += "description = \"${" + m.local("f", strconv.Quote(m.text())) + "}.\"\n" },
@@ -93,23 +101,20 @@ var multipliers = map[string]func(m *multiplied){
 		m.template += fmt.Sprintf("dynamic \"spread\" {\nfor_each = range(%d)\ncontent { attribute = \"name\" }\n}\n", min(m.pieces, 32))
 	},
 	"copies of a calendar": func(m *multiplied) {
-		m.files["days.txt"] = ""
-		for i := range min(m.pieces*10, 2000) {
-			m.files["days.txt"] += time.Date(2030, 1, 1+2*i, 0, 0, 0, 0, time.UTC).Format("2006-01-02\n")
-		}
-		m.top += "calendar \"c\" { files = [\"days.txt\"] }\n"
-		m.job += "dynamic \"schedule\" {\nfor_each = range(10)\ncontent {\ncron = \"${schedule.key} 3 * * *\"\nonly_on = \"c\"\n}\n}\n"
+		m.files["days.ics"] = m.holidays()
+		m.top += "calendar \"c\" { files = [\"days.ics\"] }\n"
+		m.job += "dynamic \"schedule\" {\nfor_each = range(10)\ncontent {\ncron = \"${schedule.key} 3 * * *\"\nonly_on = \"c.workdays\"\n}\n}\n"
 	},
 	"files of calendars": func(m *multiplied) {
-		m.files["long.txt"] = strings.Repeat("2030-01-01\n", 1+m.pieces*m.bytes/200)
-		m.top += "dynamic \"calendar\" {\nfor_each = range(500)\nlabels = [\"d${calendar.key}\"]\ncontent { files = [for i in range(90) : \"long.txt\"] }\n}\n"
+		m.files["long.ics"] = m.holidays()
+		m.top += "dynamic \"calendar\" {\nfor_each = range(500)\nlabels = [\"d${calendar.key}\"]\ncontent { files = [for i in range(90) : \"long.ics\"] }\n}\n"
 	},
 	"generated namespaces": func(m *multiplied) {
 		m.top += "dynamic \"namespace\" {\nfor_each = range(900)\nlabels = [\"n${namespace.key}\"]\ncontent {\ndefaults { env = " + m.local("i", m.env()[len("env = "):]) + " }\n}\n}\n"
 	},
 	"growing texts": func(m *multiplied) {
 		text := m.local("j", strconv.Quote(m.text()))
-		m.files["texts.hcl"] = filled(40_000, "locals {\n", "j%d = \"${"+text+"}${"+text+"}\"\n", "}\n")
+		m.files["texts.hcl"] = filled(30_000, "locals {\n", "j%d = \"${"+text+"}${"+text+"}\"\n", "}\n")
 	},
 	"growing lists": func(m *multiplied) {
 		m.files["lists.hcl"] = filled(min(m.pieces*60, 20_000), "locals {\n", "k%d = [for a in range(40) : [for b in range(1000) : { n = b }]]\n", "}\n")

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 
@@ -19,6 +20,9 @@ import (
 
 // maxCalendarFiles bounds the files of one calendar.
 const maxCalendarFiles = 100
+
+// dayCost is the work of sorting and checking one day of such a file.
+const dayCost = 50
 
 // ReadBeside implements Options.ReadFile for local files. It resolves a path relative to the source file, or to the
 // working directory if the source is standard input. It reads only regular files, and stops as soon as it has read
@@ -54,9 +58,13 @@ func (d *decoder) calendar(file *fields, block *hcl.Block) {
 			f.errorAt("files", f.element("files", i), "Unreadable calendar", "%q: %s.", path, err)
 			continue
 		}
+		if !f.env.charge(readCost+dayCost*(len(list.Holidays)+len(list.Workdays)), f.at("files")) {
+			return
+		}
 		for _, note := range list.Notes {
 			f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Check this calendar", Detail: fmt.Sprintf("%q: %s.", path, note), Subject: f.element("files", i).Ptr()})
 		}
+		list.Notes = nil // other calendars with this file would only repeat them
 		c.Holidays, c.Workdays = append(c.Holidays, list.Holidays...), append(c.Workdays, list.Workdays...)
 		if len(c.Holidays)+len(c.Workdays) > maxCalendarFiles*model.MaxDaySpans {
 			f.errorf("files", invalidValue, "The files list too many days. Remove the past years.")
@@ -87,11 +95,17 @@ func (d *decoder) readDays(source, path string) (*workdays.File, error) {
 	case d.readFile == nil:
 		return nil, errors.New(`a server cannot read local files: run "rota apply" on the machine that has the file, or list the days in holidays and workdays`)
 	}
-	content, err := d.readFile(source, path)
-	if err != nil {
-		return nil, err
+	key := [2]string{source, path}
+	if d.dayFiles[key] == nil { // dynamic blocks can name one file thousands of times
+		d.dayFiles[key] = sync.OnceValues(func() (*workdays.File, error) {
+			content, err := d.readFile(source, path)
+			if err != nil {
+				return nil, err
+			}
+			return workdays.Read(content)
+		})
 	}
-	return workdays.Read(content)
+	return d.dayFiles[key]()
 }
 
 // addCalendar completes and checks a calendar. where returns the place of one of its attributes.
@@ -102,7 +116,7 @@ func (d *decoder) addCalendar(c *model.WorkCalendar, at hcl.Range, where func(at
 		attribute, _, _ := strings.Cut(problem, ":")
 		d.report.errorf(where(attribute), "Invalid calendar", "In calendar %q: %s.", c.Name, problem)
 	}
-	if d.register("calendar", c.Key().String(), model.MaxCalendars, at) {
+	if d.register("calendar", c.Key().String(), c, model.MaxCalendars, at) {
 		d.content.Calendars = append(d.content.Calendars, *c)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/joblang"
+	"github.com/rota-scheduler/rota/scheduling/timetable/workdays"
 )
 
 // MaxJobs is the largest number of jobs in one call.
@@ -60,6 +61,7 @@ func newDecoder(opt Options, work int) *decoder {
 		seen:      make(map[model.JobKey]hcl.Range),
 		declared:  make(map[string]map[string]hcl.Range),
 		readFile:  opt.ReadFile,
+		dayFiles:  make(map[[2]string]func() (*workdays.File, error)),
 		limits:    opt.Limits,
 		report:    report,
 		env:       newEnv(report, work),
@@ -95,11 +97,12 @@ type decoder struct {
 	files     []file // those whose syntax is right
 	content   Content
 	jobs      int                             // job blocks so far, the wrong ones too
-	jobBytes  int                             // the stored size of the jobs so far
-	textBytes int                             // the size of their source texts
+	allBytes  int                             // the stored size of the objects so far
+	textBytes int                             // the size of the jobs' source texts
 	seen      map[model.JobKey]hcl.Range      // headers of the jobs so far
 	declared  map[string]map[string]hcl.Range // headers of the other objects, by kind and name
 	readFile  func(source, path string) ([]byte, error)
+	dayFiles  map[[2]string]func() (*workdays.File, error) // the files of calendars, by source and path
 
 	spawn          func(func()) // Options.Go
 	limits         Limits
@@ -212,6 +215,9 @@ func (d *decoder) read(f file) {
 	}
 	d.generatedAtTop = d.env.memory.generated
 	for _, block := range top.blocks {
+		if d.env.memory.reported {
+			return
+		}
 		d.env.memory.generated = d.generatedAtTop
 		switch block = d.load(f, block); block.Type {
 		case namespaceBlock:
@@ -264,6 +270,9 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	file, forget := d.enterJob(file, block)
 	defer forget()
 	j := decodeJob(file, block, d.namespace)
+	if d.env.memory.reported {
+		return
+	}
 	if j.isTooLarge() || !defaults.Empty() && defaults.Fill(&j.spec) != nil {
 		d.refuseLargeJob(block.DefRange)
 		return
@@ -295,7 +304,7 @@ func (d *decoder) claim(key model.JobKey, at hcl.Range) bool {
 
 // register records an object other than a job. If its name is taken, or if there are too many objects of its kind, it
 // reports that and returns false.
-func (d *decoder) register(kind, name string, limit int, at hcl.Range) bool {
+func (d *decoder) register(kind, name string, object any, limit int, at hcl.Range) bool {
 	if d.declared[kind] == nil {
 		d.declared[kind] = map[string]hcl.Range{}
 	}
@@ -308,7 +317,7 @@ func (d *decoder) register(kind, name string, limit int, at hcl.Range) bool {
 		d.report.errorf(at, "Too many "+kind+"s", "Use at most %d %ss.", limit, kind)
 	default:
 		d.declared[kind][name] = at
-		return true
+		return d.addBytes(model.SizeUpTo(object, model.MaxCommandBytes), at)
 	}
 	return false
 }

@@ -95,7 +95,7 @@ func (d *decoder) jsonDefaults(row *model.NamespaceDefaults, at hcl.Range) {
 }
 
 func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
-	if d.register(namespaceBlock, row.Namespace, model.MaxNamespaceDefaults, at) {
+	if d.register(namespaceBlock, row.Namespace, &row, model.MaxNamespaceDefaults, at) {
 		d.content.Defaults = append(d.content.Defaults, row)
 	}
 }

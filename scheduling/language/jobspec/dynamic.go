@@ -17,8 +17,8 @@ import (
 
 const dynamicType = "dynamic"
 
-// turnCost is what one turn of a dynamic block costs, beside its text.
-const turnCost = 100
+// turnCost returns the work of one turn of a dynamic block, or of one use of a template, whose text has so many bytes.
+func turnCost(textBytes int) int { return max(100+textBytes, 250) }
 
 // expand puts what the dynamic blocks of a body make in their places.
 func (f *fields) expand(body *hclsyntax.Body) *hclsyntax.Body {
@@ -95,7 +95,7 @@ func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name str
 	defer func() { f.scope = outside }()
 	f.scopes = map[*hclsyntax.Body]*scope{}
 	for it := each.ElementIterator(); it.Next(); {
-		f.env.meter.spend(turnCost+content.EndRange.End.Byte-content.SrcRange.Start.Byte, block.DefRange())
+		f.env.meter.spend(turnCost(content.EndRange.End.Byte-content.SrcRange.Start.Byte), block.DefRange())
 		key, value := it.Element()
 		f.scope = outside.with(name, key, value)
 		f.scope.deferred = outside.deferred || f.env.marks.first(value) != nil

@@ -46,7 +46,7 @@ func (d *decoder) jsonApp(app *model.ExecutorApp, at hcl.Range) {
 }
 
 func (d *decoder) addApp(app *model.ExecutorApp, at hcl.Range) {
-	if d.register(appBlock, app.Key().String(), model.MaxExecutorApps, at) {
+	if d.register(appBlock, app.Key().String(), app, model.MaxExecutorApps, at) {
 		d.content.Apps = append(d.content.Apps, *app)
 	}
 }

@@ -78,7 +78,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 	}
 	j.failIfIncomplete("task", "param")
 	j.decodeBlocks()
-	if j.isTooLarge() {
+	if j.isTooLarge() || j.env.memory.reported {
 		return j
 	}
 	if j.failed["expected_duration"] || slices.ContainsFunc(j.tasks, func(t *taskBlock) bool { return t.failed["on_idle"] }) {
@@ -93,7 +93,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 
 func (j *jobBlock) decodeBlocks() {
 	for _, inner := range j.blocks {
-		if j.isTooLarge() {
+		if j.isTooLarge() || j.env.memory.reported {
 			return
 		}
 		switch inner.Type {

@@ -100,11 +100,15 @@ func (d *decoder) countTasks(n int, at hcl.Range) {
 func (e *env) countGenerated(n int, at hcl.Range) bool {
 	if e.memory.generated += n; e.memory.exceeded() {
 		e.memory.refuse(e.report, at, `Generate fewer blocks, or use "rota apply", which expands them on your machine.`)
+	} else if e.memory.generated > maxGenerated {
+		e.memory.stop(e.report, at, "Too many blocks", "Dynamic blocks and templates may generate at most %d blocks for a job. Split the job, or use shards.", maxGenerated)
 	}
 	return !e.memory.reported
 }
 
 const (
+	// maxGenerated limits the generated blocks that are in use at one time: those of one job, and those at the top of its file.
+	maxGenerated = 6 * model.MaxTasks
 	// maxInnerBlocks limits the blocks directly within another block. No valid job has that many.
 	maxInnerBlocks = 2 * model.MaxTasks
 	// maxCountedProblems is the number of unreported problems after which inner blocks are no longer read.

@@ -111,6 +111,10 @@ func (d *decoder) evaluateLocal(name string, outer *scope, waiting []string) {
 		return
 	}
 	v, ok := d.env.evaluate(attr.Expr, outer.withLocals(needs), &runRefs{anywhere: true})
+	if ok && outer == d.env.root {
+		size, _ := valueLimits.Measure(v) // the evaluation has checked it
+		ok = d.env.charge(localFactor*costOf(size), attr.SrcRange)
+	}
 	if !ok {
 		d.failLocal(name)
 		return

@@ -16,7 +16,7 @@ import (
 // a text that doubles with every line; what it asks for is counted, and refused
 // before it is done.
 const (
-	// maxWork bounds what all expressions of one call do, in units of eight bytes
+	// maxWork bounds what all expressions of one call do, in units of four bytes
 	// of text or some fifty nanoseconds: one or two seconds.
 	maxWork = 24_000_000
 	// maxTime also bounds them, because the libraries take far longer for some steps than those are charged. For
@@ -27,12 +27,14 @@ const (
 	prepareCost = 2
 	stepCost    = 10
 	nodeCost    = 10
-	// byteShift: a unit pays for eight bytes of text.
-	byteShift = 3
+	// byteShift: a unit pays for four bytes of text.
+	byteShift = 2
 
 	// Calls look at all their arguments several times, and so do splats.
 	callFactor  = 4
 	splatFactor = 4
+	// localFactor is charged for a local value of a file, because it stays in memory.
+	localFactor = 3
 
 	maxValueNodes = 100_000 // elements of one value, those within included
 	maxValueBytes = 1 << 20 // text of one value
@@ -104,10 +106,12 @@ func (m *meter) spend(units int, at hcl.Range) {
 
 const tooMuch = "Too much to evaluate"
 
+func costOf(size expr.Size) int { return size.Nodes*nodeCost + size.Bytes>>byteShift }
+
 // weigh counts a value that came into being, factor times.
 func (m *meter) weigh(v cty.Value, factor int, at hcl.Range) {
 	size, problem := valueLimits.Measure(v)
-	m.spend(factor*(size.Nodes*nodeCost+size.Bytes>>byteShift)+size.Exponents*nodeCost, at)
+	m.spend(factor*costOf(size)+size.Exponents*nodeCost, at)
 	if problem != "" {
 		stop(at, tooMuch, "%s", problem)
 	}

@@ -73,7 +73,7 @@ func (d *decoder) pool(file *fields, block *hcl.Block) {
 }
 
 func (d *decoder) addPool(pool model.PutPool, at hcl.Range) {
-	if d.register("pool", pool.Name, model.MaxPools, at) {
+	if d.register("pool", pool.Name, pool, model.MaxPools, at) {
 		d.content.Pools = append(d.content.Pools, pool)
 	}
 }

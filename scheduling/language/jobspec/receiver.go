@@ -113,7 +113,7 @@ func (d *decoder) jsonReceiver(spec *model.ReceiverSpec, at hcl.Range) {
 }
 
 func (d *decoder) addReceiver(spec *model.ReceiverSpec, at hcl.Range) {
-	if d.register(receiverBlock, spec.Key().String(), model.MaxReceivers, at) {
+	if d.register(receiverBlock, spec.Key().String(), spec, model.MaxReceivers, at) {
 		d.content.Receivers = append(d.content.Receivers, *spec)
 	}
 }

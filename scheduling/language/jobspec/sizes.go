@@ -24,15 +24,18 @@ func (d *decoder) refuseLargeJob(at hcl.Range) {
 // or the total is too large.
 func (d *decoder) countBytes(spec *model.JobSpec, at hcl.Range) (size int, fits bool) {
 	size = model.SizeUpTo(spec, model.MaxSpecBytes)
-	d.jobBytes += size
-	switch {
-	case size > model.MaxSpecBytes:
+	if size > model.MaxSpecBytes {
 		d.refuseLargeJob(at)
-	case d.jobBytes > model.MaxCommandBytes:
-		d.env.memory.stop(d.report, at, "Jobs too large", "At most %d bytes can be applied at once, and the jobs up to this one take more, "+
-			"including their copies of defaults and templates. Apply them in several parts.", model.MaxCommandBytes)
-	default:
-		return size, true
+		return size, false
 	}
-	return size, false
+	return size, d.addBytes(size, at)
+}
+
+// addBytes adds the stored size of an object to the total, and reports whether that is still within its limit.
+func (d *decoder) addBytes(size int, at hcl.Range) bool {
+	if d.allBytes += size; d.allBytes > model.MaxCommandBytes {
+		d.env.memory.stop(d.report, at, "Too much to apply", "At most %d bytes can be applied at once, and the blocks up to this one take more, "+
+			"including their copies of defaults and templates. Apply them in several parts.", model.MaxCommandBytes)
+	}
+	return d.allBytes <= model.MaxCommandBytes
 }

@@ -83,7 +83,7 @@ func (j *jobBlock) useTemplate(f *fields) {
 // afford charges one use of the template like one turn of a dynamic block, and reports whether the limits allow it.
 func (t *taskTemplate) afford(task *fields) bool {
 	text := t.block.Range()
-	return task.env.charge(turnCost+text.End.Byte-text.Start.Byte, task.at("use")) && task.env.countGenerated(staticBlocks(t.block.Body), task.at("use"))
+	return task.env.charge(turnCost(text.End.Byte-text.Start.Byte), task.at("use")) && task.env.countGenerated(staticBlocks(t.block.Body), task.at("use"))
 }
 
 func (f *fields) inheritAttributes() {

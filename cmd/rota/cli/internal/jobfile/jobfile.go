@@ -166,6 +166,7 @@ func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, 
 }
 
 func decode(sources []jobspec.Source, options jobspec.Options, stderr io.Writer) (*File, error) {
+	defer limitGarbage(sources)()
 	read := sources
 	content, diags := decodeInParallel(sources, options)
 	for _, input := range options.Inputs {
