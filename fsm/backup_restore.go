@@ -25,6 +25,9 @@ type RestoreBackup struct {
 	model.RestoreOptions
 }
 
+// anyPin is the Pin of a trial, which precedes the leader's decision about it.
+const anyPin = "*"
+
 // restoreGap is how far the index goes beyond that of the backup. The cluster of the backup
 // has gone on after it: no fence and no ID of a run that it has given since comes again.
 const restoreGap = 1 << 30
@@ -66,7 +69,8 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 }
 
 // TryRestore returns what restoring a backup would answer now, and changes nothing. Any
-// goroutine may call it; it takes as long as the restore, and as much memory.
+// goroutine may call it; it takes as long as the restore, and as much memory. It assumes that
+// the key file opens the backup's key.
 //
 // Rows that contradict each other, which no rota writes, must never come to the log: there
 // they would end every node. So this is where they are found.
@@ -80,7 +84,7 @@ func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader)
 	if _, refusal := v.mayRestore(opt.Force); refusal != nil {
 		return nil, withResumedJobs(refusal, v, at, r)
 	}
-	restored, err := restoredState(v, v.index+1, &RestoreBackup{At: at, RestoreOptions: opt}, nil, r)
+	restored, err := restoredState(v, v.index+1, &RestoreBackup{At: at, Pin: anyPin, RestoreOptions: opt}, nil, r)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ func (l *lab) restore(data []byte, opt model.RestoreOptions) (*model.RestoreResu
 	}
 	r := l.apply(model.OpRestoreBackup, cmd)
 	result, _ := r.Value.(*model.RestoreResult)
-	if diff := cmp.Diff(tried, result, cmpopts.IgnoreFields(model.RestoreResult{}, "Tokens", "RestoredTokens")); diff != "" || !strings.HasPrefix(fmt.Sprint(tryErr), fmt.Sprint(r.Err)) {
+	if diff := cmp.Diff(tried, result); diff != "" || !strings.HasPrefix(fmt.Sprint(tryErr), fmt.Sprint(r.Err)) {
 		l.t.Errorf("trying says %v, restoring %v:\n%s", tryErr, r.Err, diff)
 	}
 	if len(l.faults) > 0 {

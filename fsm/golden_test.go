@@ -252,11 +252,12 @@ var movedFields = map[reflect.Type]map[string]string{
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():          {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive", "Approvers", "ExcludeStarter"},
-	reflect.TypeFor[model.Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows", "JobUser"},
-	reflect.TypeFor[RestoreBackup]():       {"Pin", "HasArchive"},
-	reflect.TypeFor[model.HistoryLosses](): {"MovedArchive"},
-	reflect.TypeFor[model.Fire]():          {"Prior", "NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
+	reflect.TypeFor[model.Task]():           {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "ScriptReferences", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive", "Approvers", "ExcludeStarter"},
+	reflect.TypeFor[model.Node]():           {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows", "JobUser"},
+	reflect.TypeFor[RestoreBackup]():        {"Pin", "HasArchive"},
+	reflect.TypeFor[model.RestoreOptions](): {"RevokeTokens"},
+	reflect.TypeFor[model.HistoryLosses]():  {"MovedArchive"},
+	reflect.TypeFor[model.Fire]():           {"Prior", "NoWork", "Upstream", "Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult", "RetryWait"},
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Hosts", "Moved", "HasSensitive",

@@ -314,22 +314,45 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 		live = live || n.Worker && !n.Removed() // a worker recognizes its servers by the same key
 	}
 	backup := s.result.Backup
-	if !live && backup.Pin != "" && s.cmd.Pin == backup.Pin {
+	if !live && backup.Pin != "" && (s.cmd.Pin == backup.Pin || s.cmd.Pin == anyPin) {
 		settings.Pin, settings.PublicKey = backup.Pin, backup.PublicKey
 	}
+	workers := s.workersByToken()
 	for _, t := range s.tokens {
 		switch {
 		case s.change.token(t.ID) != nil:
 		case t.Live(s.cmd.At) && (backup.Pin != settings.Pin || n >= model.MaxTokens || s.change.liveToken(t.Name, s.cmd.At) != nil):
 			s.result.Tokens++
 		case n < model.MaxTokens:
-			s.change.put(tableTokens, t)
+			s.addToken(t, workers[t.Name])
 			n++
-			if t.Live(s.cmd.At) {
-				s.result.RestoredTokens++
-			}
 		}
 	}
+}
+
+// addToken adds a token that only the backup knows. workers are those that had enrolled with it.
+func (s *restoration) addToken(t *model.Token, workers []string) {
+	switch {
+	case !t.Live(s.cmd.At):
+	case s.cmd.RevokeTokens:
+		t.RevokedAt, t.RevokedBy = s.cmd.At, "restore"
+		s.result.RevokedTokens++
+	default:
+		s.result.RestoredTokens++
+		s.result.Revived = append(s.result.Revived, model.RevivedToken{Name: t.Name, Role: t.Role, Workers: workers})
+	}
+	s.change.put(tableTokens, t)
+}
+
+// workersByToken returns the names of the backup's workers by the name of their join token.
+func (s *restoration) workersByToken() map[string][]string {
+	workers := map[string][]string{}
+	for _, n := range s.nodes {
+		if n.Enrollment != nil && !n.Removed() {
+			workers[n.Enrollment.Token] = append(workers[n.Enrollment.Token], n.Name)
+		}
+	}
+	return workers
 }
 
 // restoreSecrets keeps the secrets of this cluster as they are, and adds those that only the backup

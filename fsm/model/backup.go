@@ -26,6 +26,11 @@ type RestoreOptions struct {
 	CatchUp bool `codec:"cu,omitempty" json:"catch_up,omitempty"`
 	// Force allows the restore to replace a cluster that has jobs.
 	Force bool `codec:"f,omitempty" json:"force,omitempty"`
+	// KeepTokens makes the tokens valid that only the backup knows, although they may have been revoked since. If there
+	// are such tokens, the restore needs either KeepTokens or RevokeTokens.
+	KeepTokens bool `codec:"-" json:"keep_tokens,omitempty"`
+	// RevokeTokens restores those tokens as revoked. It requires FeatureRestoreRevokesTokens.
+	RevokeTokens bool `codec:"rt,omitempty" json:"revoke_tokens,omitempty"`
 	// Partial allows the restore of a scheduled backup without its archive files.
 	Partial bool `codec:"-" json:"partial,omitempty"`
 	// ArchiveOnly adds the archived records that the cluster lacks, and changes nothing else.
@@ -62,6 +67,10 @@ type RestoreResult struct {
 	// RestoredTokens is the number of tokens in the backup that are valid in this cluster. This can include tokens that
 	// were revoked after the backup was made.
 	RestoredTokens int `json:"restored_tokens,omitempty"`
+	// RevokedTokens is the number of tokens in the backup that the restore has revoked.
+	RevokedTokens int `json:"revoked_tokens,omitempty"`
+	// Revived holds the tokens that RestoredTokens counts.
+	Revived []RevivedToken `json:"-"`
 	// KeptPauses lists the bulk pauses that the cluster had before the restore. They also apply to the restored jobs.
 	KeptPauses []Pause `json:"kept_pauses,omitempty"`
 	// Resumed lists up to 1,000 jobs that were paused, deleted or in shadow mode before the restore, and can now run
@@ -71,6 +80,13 @@ type RestoreResult struct {
 	ResumedTotal int `json:"resumed_total,omitempty"`
 	// Backup describes how the connections of the backup's cluster were secured.
 	Backup Security `json:"-"`
+}
+
+// RevivedToken is a token that a restore makes valid.
+type RevivedToken struct {
+	Name, Role string
+	// Workers are the names of the workers that had enrolled with the token, and can use it to enroll again.
+	Workers []string
 }
 
 // MaxNamedResumed is the maximum length of RestoreResult.Resumed.

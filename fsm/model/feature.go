@@ -492,6 +492,8 @@ const (
 	// FeatureRestoredUndone counts the times that a restore has skipped or cancelled as not done, and archives the runs that a
 	// forced restore removes before they have started.
 	FeatureRestoredUndone Feature = 12
+	// FeatureRestoreRevokesTokens allows [RestoreOptions.RevokeTokens]. Only the leader checks it.
+	FeatureRestoreRevokesTokens Feature = 12
 	// FeatureApprovedHosts fixes the hosts of the tasks after an approval when it is asked.
 	FeatureApprovedHosts Feature = 12
 	// FeatureQueuedRequests lets a requested run wait for an active run that it would otherwise replace.

@@ -116,7 +116,7 @@ func (l *clusterLife) restoreToNewCluster() {
 		l.write(m.Settings+".cluster", "")
 		l.start(m)
 	}
-	l.rota(l.anyServer(), "backup", "restore", backup)
+	l.rota(l.anyServer(), "backup", "restore", backup, "--keep-tokens")
 	l.restoredAt = model.At(time.Now())
 	l.worker.Wipe()
 	l.initWorker("--force")

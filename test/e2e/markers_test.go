@@ -187,7 +187,7 @@ func TestSecretValuesAreNeitherStoredNorShown(t *testing.T) {
 	s.stopAndSearch(c)
 
 	restored := startWithWorker(t, cluster.Options{Nodes: 1, KeyFile: newKeyFile})
-	ask(t, restored, restored.Nodes[0], "backup", "restore", backup)
+	ask(t, restored, restored.Nodes[0], "backup", "restore", "--keep-tokens", backup)
 	s.write("received", "")
 	ask(t, restored, restored.Nodes[0], "retry", id, "--keep")
 	s.awaitRun(restored, id, model.RunSucceeded, afterRetry...)

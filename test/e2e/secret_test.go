@@ -214,7 +214,7 @@ func TestSecretsAndTokensOutliveTheirKey(t *testing.T) {
 		n.Kill()
 	}
 	c = cluster.Start(t, cluster.Options{KeyFile: keyFile})
-	ask(t, c, c.Followers()[0], "backup", "restore", saved)
+	ask(t, c, c.Followers()[0], "backup", "restore", "--keep-tokens", saved)
 	if got := showSecret(t, c, file); got != theSecret {
 		t.Errorf("after a restore the job got %q", got)
 	}

@@ -29,16 +29,30 @@ func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) 
 	return resp.Body, nil
 }
 
-// Restore replaces the state of the cluster with a backup. It fails with CodeConflict if the cluster has jobs, and with
-// CodeInvalid if the backup is unusable. In both cases, nothing is changed.
+// Restore replaces the state of the cluster with a backup. It fails with CodeConflict if the cluster has jobs or opt
+// lacks a choice about tokens, and with CodeInvalid if the backup is unusable. In these cases, nothing is changed.
 func (c *Client) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, error) {
+	if opt.RevokeTokens {
+		if err := c.checkRevokesTokens(ctx); err != nil {
+			return model.RestoreResult{}, fmt.Errorf("restoring with revoked tokens: %w", err)
+		}
+	}
 	r := request{method: http.MethodPost, path: RestorePath, stream: backup, wait: restoreTimeout}
 	r.header = http.Header{"Content-Type": {"application/octet-stream"}}
 	r.query = queryOf("force", ifTrue(opt.Force), "no_history", ifTrue(opt.NoHistory), "catch_up", ifTrue(opt.CatchUp),
-		"partial", ifTrue(opt.Partial), "archive_only", ifTrue(opt.ArchiveOnly))
+		"partial", ifTrue(opt.Partial), "archive_only", ifTrue(opt.ArchiveOnly), "keep_tokens", ifTrue(opt.KeepTokens), "revoke_tokens", ifTrue(opt.RevokeTokens))
 	result, err := write[model.RestoreResult](ctx, c, r)
 	if err != nil {
 		return result, fmt.Errorf("restoring: %w", err)
 	}
 	return result, nil
+}
+
+// checkRevokesTokens returns an error while the leader may run the previous release, which would ignore revoke_tokens.
+func (c *Client) checkRevokesTokens(ctx context.Context) error {
+	settings, err := c.Settings(ctx, Read{})
+	if err != nil {
+		return err
+	}
+	return settings.CheckFeature(model.FeatureRestoreRevokesTokens)
 }

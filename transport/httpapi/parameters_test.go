@@ -74,6 +74,8 @@ func TestWritesGetNoNewQueryParameters(t *testing.T) {
 		"shadow failed binding for pause_reason undone node")
 	// These concern a backup with an archive, and the previous release refuses such a body.
 	released = append(released, "partial", "archive_only")
+	// The body of a restore is the backup. The previous release keeps tokens, and the client checks the format before it revokes.
+	released = append(released, "keep_tokens", "revoke_tokens")
 	for _, r := range newWorld(t).api.table() {
 		for _, name := range queryOf(r.about.parameters) {
 			if r.method != "GET" && !slices.Contains(released, name) {

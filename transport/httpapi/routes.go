@@ -320,7 +320,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", api.BackupPath, auth.Admins, a.cluster.GetBackup,
 			about{"Back up the state and the archive of the cluster", "stale", none(), raw(cluster.BackupMedia)}},
 		{"POST", api.RestorePath, auth.Admins, p.Write(a.cluster.Restore),
-			about{"Replace the state of the cluster with a backup", "force no_history catch_up partial archive_only", raw(cluster.BackupMedia), jsonBody[model.RestoreResult]()}},
+			about{"Replace the state of the cluster with a backup", "force no_history catch_up partial archive_only keep_tokens revoke_tokens", raw(cluster.BackupMedia), jsonBody[model.RestoreResult]()}},
 
 		{"GET", "/v1/secure", auth.Viewers, a.security.GetSecurity,
 			about{"Get the security status of the cluster", "", none(), jsonBody[api.Security]()}},

@@ -147,3 +147,13 @@ func TestBackupOfALaterVersionIsSaved(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOlderLeaderIsNotAskedToRevokeTokens(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/settings":        answer(200, model.Settings{Format: model.FeatureRestoreRevokesTokens.Format() - 1}),
+		"POST /v1/backup/restore": func(http.ResponseWriter, *http.Request) { t.Error("the backup was sent") },
+	})
+	if got := execute(t.Context(), someBackup(t), "backup", "restore", "--revoke-tokens", "-"); got.code == 0 || !strings.Contains(got.stderr, "needs log format") {
+		t.Errorf("got %v", got)
+	}
+}

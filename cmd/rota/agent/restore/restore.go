@@ -86,12 +86,17 @@ func (b *Restorer) Restore(ctx context.Context, r io.Reader, opt model.RestoreOp
 	if err != nil {
 		return nil, 0, err
 	}
+	pin := b.cfg.OpensPin(&tried.Backup)
+	opt.RevokeTokens, err = revokesTokens(b.cfg.Store.Settings(), opt, tried, pin)
+	if err != nil {
+		return nil, 0, err
+	}
 	withdraw, err := b.restoreArchive(ctx, from, opt, tried)
 	if err != nil {
 		return nil, 0, err
 	}
 	hasArchive := from.Archive != nil && !opt.NoHistory && !tried.ArchiveIncomplete
-	result, index, err := b.restoreState(ctx, pieces, fsm.RestoreBackup{Pin: b.cfg.OpensPin(&tried.Backup), HasArchive: hasArchive, RestoreOptions: opt})
+	result, index, err := b.restoreState(ctx, pieces, fsm.RestoreBackup{Pin: pin, HasArchive: hasArchive, RestoreOptions: opt})
 	if err != nil {
 		if !errors.Is(err, model.ErrUnknownFate) {
 			withdraw()

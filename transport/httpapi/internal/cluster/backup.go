@@ -82,12 +82,18 @@ func (a *API) Restore(w http.ResponseWriter, r *http.Request) error {
 		return respond.NoSuchPath(w, r)
 	}
 	var opt model.RestoreOptions
-	flags := map[string]*bool{"force": &opt.Force, "no_history": &opt.NoHistory, "catch_up": &opt.CatchUp, "partial": &opt.Partial, "archive_only": &opt.ArchiveOnly}
+	flags := map[string]*bool{
+		"force": &opt.Force, "no_history": &opt.NoHistory, "catch_up": &opt.CatchUp, "partial": &opt.Partial, "archive_only": &opt.ArchiveOnly,
+		"keep_tokens": &opt.KeepTokens, "revoke_tokens": &opt.RevokeTokens,
+	}
 	for name, flag := range flags {
 		var err error
 		if *flag, err = decode.FlagOf(r.URL.Query(), name); err != nil {
 			return err
 		}
+	}
+	if opt.KeepTokens && opt.RevokeTokens {
+		return respond.BadRequest("use only one of keep_tokens and revoke_tokens")
 	}
 	result, index, err := a.Backups.Restore(r.Context(), r.Body, opt)
 	if err != nil {

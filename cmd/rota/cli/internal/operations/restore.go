@@ -22,6 +22,10 @@ pauses, pools, settings, runs and the archive. The new cluster keeps its own nod
 pauses, so "rota pause --all" beforehand keeps the restored jobs from running. It also keeps its
 own secrets and tokens, and gets only those from the backup that it does not know.
 
+Those tokens may have been revoked after the backup. If there are any, the restore lists them and
+is refused until you choose --revoke-tokens or --keep-tokens. Workers are never restored, but a
+join token that you keep lets them enroll again.
+
 A scheduled backup needs the archive directory next to it. The restore is refused if a file in
 that directory is missing or damaged, unless you use --partial. --archive-only fills the gaps in
 the archive of a running cluster from one of its backups, and changes nothing else.
@@ -43,7 +47,8 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 		Short: "Restore a backup into a new cluster",
 		Long:  restoreHelp,
 		Example: `  rota backup restore cluster.backup
-  rota backup restore cluster.backup --catch-up
+  rota backup restore cluster.backup --revoke-tokens
+  rota backup restore cluster.backup --keep-tokens --catch-up
   rota backup restore cluster.backup --archive-only`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
@@ -61,14 +66,7 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 				return a.Say(cmd, r, "Added %s to the archive of the leader, from which any other servers fetch them.", render.Count(r.ArchivedRuns, "run"))
 			}
 			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", render.Count(r.Jobs, "job"), render.Count(r.Runs+r.ArchivedRuns, "run"), a.FormatTime(r.CreatedAt))
-			text += undoneNote(&r, opt)
-			if r.RestoredTokens > 0 {
-				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))
-			}
-			if r.Tokens > 0 {
-				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.",
-					render.Count(r.Tokens, "token"))
-			}
+			text += undoneNote(&r, opt) + tokensNote(&r)
 			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)
 			}
@@ -82,7 +80,10 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 	flags.BoolVar(&opt.Force, "force", false, "replace the cluster's existing jobs, and move their runs to the archive")
 	flags.BoolVar(&opt.Partial, "partial", false, "restore a scheduled backup although some of its archive files are missing or damaged")
 	flags.BoolVar(&opt.ArchiveOnly, "archive-only", false, "add only the archived runs that the cluster lacks")
-	for _, name := range []string{"force", "no-history", "catch-up"} {
+	flags.BoolVar(&opt.KeepTokens, "keep-tokens", false, "make the backup's tokens valid, even if they were revoked after the backup")
+	flags.BoolVar(&opt.RevokeTokens, "revoke-tokens", false, "revoke the backup's tokens that this cluster does not know")
+	cmd.MarkFlagsMutuallyExclusive("keep-tokens", "revoke-tokens")
+	for _, name := range []string{"force", "no-history", "catch-up", "keep-tokens", "revoke-tokens"} {
 		cmd.MarkFlagsMutuallyExclusive("archive-only", name)
 	}
 	return cmd
@@ -127,6 +128,21 @@ func pausesNote(r *model.RestoreResult) (text string) {
 			kind += fmt.Sprintf(" for %q", render.Clean(p.Reason))
 		}
 		text += fmt.Sprintf("The %s (%s) applies to the restored jobs. To end it: rota resume %[2]s\n", kind, p.PauseScope)
+	}
+	return text
+}
+
+// tokensNote describes what has become of the backup's tokens.
+func tokensNote(r *model.RestoreResult) (text string) {
+	if r.RestoredTokens > 0 {
+		text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))
+	}
+	if r.RevokedTokens > 0 {
+		text += fmt.Sprintf(" The restore has revoked %s from the backup: create new tokens with rota token create.", render.Count(r.RevokedTokens, "token"))
+	}
+	if r.Tokens > 0 {
+		text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.",
+			render.Count(r.Tokens, "token"))
 	}
 	return text
 }
