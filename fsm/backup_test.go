@@ -89,9 +89,30 @@ func TestBackupDamage(t *testing.T) {
 	}
 }
 
-func TestBackupOfANewerVersion(t *testing.T) {
+// labOfNewerFormat returns a state that only a later version of rota can reach.
+func labOfNewerFormat(t *testing.T) *lab {
 	l := newLab(t)
-	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format + 1})
+	st := l.store.state.Load()
+	c := st.change(st.index.Load() + 1)
+	c.putSettings(&model.Settings{Format: model.Format + 1})
+	st.commit(c.index)
+	return l
+}
+
+func TestASnapshotOfANewerFormatStopsTheStore(t *testing.T) {
+	snapshot, err := labOfNewerFormat(t).store.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var fault error
+	store := NewStore(func(err error) { fault = err })
+	if err := store.Restore(io.NopCloser(bytes.NewReader(snapshotBytes(t, snapshot)))); err != nil || !errors.Is(fault, model.ErrNewerFormat) {
+		t.Errorf("Restore returned %v, and the store stopped with %v", err, fault)
+	}
+}
+
+func TestBackupOfANewerVersion(t *testing.T) {
+	l := labOfNewerFormat(t)
 	_, err := InspectBackup(bytes.NewReader(l.backedUp()), backup.Parts{})
 	if !errors.Is(err, backup.ErrNewer) || !strings.Contains(err.Error(), "1.2.3") || !strings.Contains(err.Error(), "upgrade") {
 		t.Errorf("error %v", err)

@@ -24,6 +24,9 @@ type RaiseFormat struct {
 
 // applyRaiseFormat never goes back: what the log holds already must be known.
 func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
+	if err := model.CheckKnownFormat(cmd.Format, model.Format); err != nil {
+		return nil, err
+	}
 	s := *c.Settings()
 	if cmd.Format > s.Format {
 		upgrade := !s.Supports(model.FeatureOriginRules) && model.FeatureOriginRules.InFormat(cmd.Format)

@@ -57,7 +57,7 @@ func FuzzApply(f *testing.F) {
 			results = BatchResult{answer.(Result)}
 		}
 		for _, r := range results {
-			if errors.Is(r.Err, ErrMalformed) || errors.Is(r.Err, model.ErrUnknownOpcode) {
+			if errors.Is(r.Err, ErrMalformed) || errors.Is(r.Err, model.ErrUnknownOpcode) || errors.Is(r.Err, model.ErrNewerFormat) {
 				fault = r.Err
 			}
 		}
@@ -140,6 +140,7 @@ func TestFaultStopsTheReplica(t *testing.T) {
 		"cut":                    {put[:len(put)-3], ErrMalformed},
 		"another type":           {Encode(model.OpPutJobs, 7), ErrMalformed},
 		"unknown opcode":         {Encode(9999, struct{}{}), model.ErrUnknownOpcode},
+		"newer format":           {Encode(model.OpRaiseFormat, RaiseFormat{Format: model.Format + 1}), model.ErrNewerFormat},
 		"newer version":          {newer, model.ErrUnknownOpcode},
 		"newer batch":            {newerBatch, model.ErrUnknownOpcode},
 		"batch of rubbish":       {Encode(model.OpBatch, Batch{[][]byte{[]byte("x"), put}}), ErrMalformed},

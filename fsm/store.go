@@ -314,7 +314,7 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 		return Result{Err: ErrEntryFull}
 	}
 	value, err := execute(c, command)
-	if errors.Is(err, ErrMalformed) || errors.Is(err, model.ErrUnknownOpcode) {
+	if errors.Is(err, ErrMalformed) || errors.Is(err, model.ErrUnknownOpcode) || errors.Is(err, model.ErrNewerFormat) {
 		return s.fail(index, err)
 	}
 	return Result{Value: value, Err: err}
@@ -380,12 +380,17 @@ func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 }
 
 // Restore replaces the whole state with the contents of a snapshot, and wakes the readers that are waiting on the old
-// state. If the snapshot cannot be read, the old state remains.
+// state. If the snapshot cannot be read, the old state remains. A newer log format stops the store.
 func (s *Store) Restore(r io.ReadCloser) error {
 	defer r.Close()
 	st := newState()
 	if err := readSnapshot(r, st); err != nil {
 		return fmt.Errorf("restoring a snapshot: %w", err)
+	}
+	if err := model.CheckKnownFormat(st.settings.Load().Format, model.Format); err != nil {
+		s.fault = err
+		s.fatal(err)
+		return nil // Raft would retry after an error, or report the snapshot as damaged.
 	}
 	st.ring.restartAfter(st.index.Load())
 	st.archiver = s.archiver

@@ -32,6 +32,8 @@ var (
 	ErrEnded = errors.New("run has already ended")
 	// ErrFormat means that a command was not written, because a node runs a version of rota that could not apply it.
 	ErrFormat = errors.New("not until every node runs a version of rota that knows it")
+	// ErrNewerFormat means that a server's data has a log format that this program does not support.
+	ErrNewerFormat = errors.New("this version of rota is too old for the cluster's data")
 	// ErrUnknownOpcode means that a log entry was written by a newer version of rota.
 	ErrUnknownOpcode = errors.New("unknown opcode in the log")
 )

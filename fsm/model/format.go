@@ -164,3 +164,12 @@ func (s *Settings) UnsupportedRemovals(before, after *JobSpec) (names []string) 
 // CheckFormat refuses a command that the cluster may not write yet. Pass only the opcode that is being proposed or
 // applied; for anything else use [Settings.CheckFeature].
 func (s *Settings) CheckFormat(op Opcode) error { return s.requireFormat(FormatOf(op)) }
+
+// CheckKnownFormat returns an error that wraps [ErrNewerFormat] if a log format is newer than known, the newest one that
+// the program supports.
+func CheckKnownFormat(format, known int) error {
+	if format <= known {
+		return nil
+	}
+	return fmt.Errorf("%w: the data has log format %d, and this program supports formats up to %d: install the version that the cluster was upgraded to", ErrNewerFormat, format, known)
+}

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -61,6 +62,9 @@ func TestTryUpgrade(t *testing.T) {
 	}
 	e.waitFormat(model.Format)
 	e.finish()
+	cluster.Install(t, e.released, e.program(e.last))
+	e.last.Signal(syscall.SIGHUP)
+	e.expect(1, "needs a newer version of rota", "health")
 	e.restoreUpgradeBackup()
 }
 

@@ -225,6 +225,7 @@ func (a *Agent) startLoops() {
 	}
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.Run)
+		run("record of the log format", a.hold.RecordFormat)
 		run("time zones", a.refreshZones)
 		run("held copies of output", a.holder.Run)
 		run("certificates", a.warnOfCertificates)

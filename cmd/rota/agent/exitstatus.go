@@ -33,7 +33,7 @@ func withStatus(err error) error {
 	for _, lasting := range []error{
 		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervision.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
 		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, identity.ErrOldCopy, datadir.ErrNoKey,
-		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, replicas.ErrStateDiffers,
+		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, model.ErrNewerFormat, replicas.ErrStateDiffers,
 		datadir.ErrOtherRole, keyrecord.ErrDropped, uplink.ErrRefused, uplink.ErrIdentityCorrupt,
 	} {
 		if errors.Is(err, lasting) {

@@ -27,9 +27,12 @@ type Hold struct {
 	problem string     // the latest error that was logged
 }
 
-// OpenHold reads the hold of a data directory. An error wraps [formathold.ErrUnusable].
+// OpenHold reads the hold of a data directory. An error wraps [formathold.ErrUnusable] or model.ErrNewerFormat.
 func OpenHold(dataDir string, known int, store *fsm.Store, logger *slog.Logger) (*Hold, error) {
 	format, err := formathold.Read(dataDir)
+	if err == nil {
+		err = formathold.Check(dataDir, known)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -58,6 +61,25 @@ func (h *Hold) Run(ctx context.Context, last int, announce func(format int) erro
 		if format := h.Announced(); format != last && announce(format) == nil {
 			last = format
 		}
+	}
+	return nil
+}
+
+// RecordFormat keeps the format of the state recorded in the data directory until ctx ends, so that an older program refuses it.
+func (h *Hold) RecordFormat(ctx context.Context) error {
+	failing := false
+	for ctx.Err() == nil {
+		v := h.store.Watch()
+		h.mu.Lock()
+		err := formathold.Record(h.dataDir, v.Settings().Format)
+		h.mu.Unlock()
+		if err != nil && !failing {
+			h.logger.Warn("cannot record the log format, so a reload with an older program would not be refused; trying again", "error", err)
+		}
+		failing = err != nil
+		wait, cancel := context.WithTimeout(ctx, holdEvery)
+		_ = v.Wait(wait) // the file is also checked without a change, because it may have been deleted
+		cancel()
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/supervision"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -60,7 +61,7 @@ func Check(ctx context.Context, cfg config.Config, dataDir, version string, stde
 		_, err = cfg.OpenOutputStore() // it opens no connection, so there is nothing to close
 	}
 	if err == nil {
-		_, err = formathold.Read(dataDir)
+		err = formathold.Check(dataDir, model.Format)
 	}
 	if err == nil {
 		err = checkPlaces(&cfg)
