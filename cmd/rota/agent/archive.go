@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"os"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -40,6 +41,10 @@ func (a *Agent) openArchive() {
 	}
 	if cfg.CheckRoom == nil && a.seams.Stores == nil { // a simulation has no disk
 		cfg.CheckRoom = a.checkArchiveRoom
+	}
+	if a.seams.Stores == nil {
+		// After a restore, operators copy files into the directory. The archive reports an error when it has to write.
+		_ = os.MkdirAll(cfg.Dir, 0o700)
 	}
 	s.Archive = archive.Open(cfg)
 	a.history = s
