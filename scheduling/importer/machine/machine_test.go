@@ -79,3 +79,22 @@ func TestAWholeMachine(t *testing.T) {
 		t.Error(diff, result.Parts[0])
 	}
 }
+
+func TestServicesThatStartWithAServiceAreNamed(t *testing.T) {
+	for _, folder := range []string{"snap@a.service.wants", "snap@.service.requires", "snap@a.service.upholds"} {
+		const units = "etc/systemd/system/"
+		timers, err := tree(t, map[string]string{
+			units + "timers.target.wants/snap@a.timer": "-> ../snap@.timer",
+			units + "snap@.timer":                      "[Timer]\nOnCalendar=daily",
+			units + "snap@.service":                    "[Service]\nExecStart=/bin/snap",
+			units + folder + "/prune.service":          "-> ../prune.service",
+		}).Timers()
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := importer.Convert(draft.Options{Node: "web1", Timezone: "UTC"}, importer.Input{Format: importer.Systemd, Files: timers})
+		if err != nil || !strings.Contains(result.Parts[0], "also started prune.service") {
+			t.Errorf("%s: %v\n%+v", folder, err, result)
+		}
+	}
+}

@@ -83,10 +83,37 @@ func (m *Machine) unit(name string, dirs []string) ([]draft.File, error) {
 			}
 			file.Name = path.Join(dir, name)
 			dropIns, err := m.dropIns(name, dirs)
-			return append([]draft.File{file}, dropIns...), err
+			if err != nil {
+				return nil, err
+			}
+			links, err := m.dependencies(name, dirs)
+			return slices.Concat([]draft.File{file}, dropIns, links), err
 		}
 	}
 	return nil, fmt.Errorf("%s: %w", path.Join(dirs[0], name), fs.ErrNotExist)
+}
+
+// dependencies returns a drop-in for each folder in which "systemctl enable" has linked other units to a unit, because
+// they name it in WantedBy, RequiredBy or UpheldBy.
+func (m *Machine) dependencies(unit string, dirs []string) (files []draft.File, err error) {
+	for _, dir := range dirs {
+		for _, owner := range slices.Compact([]string{systemd.Template(unit), unit}) {
+			for _, key := range systemd.DependencyKeys() {
+				folder := path.Join(dir, owner+"."+strings.ToLower(key))
+				links, err := m.names(folder)
+				if err != nil {
+					return nil, err
+				}
+				for i := range links {
+					links[i] = path.Base(links[i])
+				}
+				if len(links) > 0 {
+					files = append(files, draft.File{Name: folder, Text: "[Unit]\n" + key + "=" + strings.Join(links, " ")})
+				}
+			}
+		}
+	}
+	return files, nil
 }
 
 func (m *Machine) dropIns(unit string, dirs []string) (files []draft.File, err error) {

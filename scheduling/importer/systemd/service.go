@@ -3,6 +3,7 @@ package systemd
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -75,6 +76,7 @@ func (r *reader) settings() draft.Task {
 	}
 	r.environment(&task)
 	r.skipDefaults()
+	r.noteDependencies()
 	return task
 }
 
@@ -82,7 +84,18 @@ func (r *reader) settings() draft.Task {
 var usualValues = map[string]lazyregexp.Regexp{
 	"StandardOutput": lazyregexp.New(`^(journal|syslog|null|inherit)`), "StandardError": lazyregexp.New(`^(journal|syslog|null|inherit)`),
 	"StandardInput": lazyregexp.New(`^null$`), "Restart": lazyregexp.New(`^no$`),
-	"Wants": lazyregexp.New(`^(\S+\.(target|timer)\s*)+$`), "Requires": lazyregexp.New(`^(\S+\.(target|timer)\s*)+$`),
+}
+
+// noteDependencies names the units that systemd starts together with the service. Targets and timers do no work of their own.
+func (r *reader) noteDependencies() {
+	for _, key := range DependencyKeys() {
+		for _, s := range r.service.list(key) {
+			units := slices.DeleteFunc(strings.Fields(s.value), func(name string) bool { return path.Ext(name) == ".target" || path.Ext(name) == ".timer" })
+			if len(units) > 0 {
+				s.note(r.job, draft.Partial, "systemd also started %s (%s), and this job does not: add a task for any work that is done there", strings.Join(units, ", "), key)
+			}
+		}
+	}
 }
 
 func (r *reader) skipDefaults() {

@@ -40,13 +40,30 @@ var catHeader = lazyregexp.New(`(?m)^# (/\S+\.(?:timer|path|service|conf))$`)
 func newLibrary(files []draft.File) *library {
 	l := &library{units: map[string]fragment{}, dropIns: map[string]map[string]fragment{}}
 	for _, file := range files {
-		if slices.Contains([]string{".timer", ".path", ".service", ".conf"}, path.Ext(file.Name)) {
+		switch kind := path.Ext(file.Name); {
+		case slices.Contains([]string{".timer", ".path", ".service", ".conf"}, kind):
 			l.add(fragment{File: file, in: file.Name})
-		} else {
+		case slices.ContainsFunc(DependencyKeys(), func(key string) bool { return kind == "."+strings.ToLower(key) }):
+			l.addDropIn(strings.TrimSuffix(path.Base(file.Name), kind), file.Name, fragment{File: file, in: file.Name})
+		default:
 			l.addJoined(file)
 		}
 	}
 	return l
+}
+
+// DependencyKeys returns the settings with which a unit starts other units. The links in a folder such as a.service.wants
+// have the same effect, and [Read] takes a file with the name of that folder as a drop-in.
+func DependencyKeys() []string { return []string{"Wants", "Requires", "Upholds"} }
+
+// addDropIn adds a drop-in, unless an earlier one has its name.
+func (l *library) addDropIn(owner, name string, f fragment) {
+	if l.dropIns[owner] == nil {
+		l.dropIns[owner] = map[string]fragment{}
+	}
+	if _, known := l.dropIns[owner][name]; !known {
+		l.dropIns[owner][name] = f
+	}
 }
 
 // addJoined adds the units of a file that has several: with the headers of "systemctl cat", or a timer and its service without any.
@@ -71,12 +88,7 @@ func (l *library) addJoined(file draft.File) {
 func (l *library) add(f fragment) {
 	name := path.Base(f.Name)
 	if owner, ok := strings.CutSuffix(path.Base(path.Dir(f.Name)), ".d"); ok && path.Ext(name) == ".conf" {
-		if l.dropIns[owner] == nil {
-			l.dropIns[owner] = map[string]fragment{}
-		}
-		if _, known := l.dropIns[owner][name]; !known {
-			l.dropIns[owner][name] = f
-		}
+		l.addDropIn(owner, name, f)
 	} else if first, known := l.units[name]; !known {
 		l.units[name], l.order = f, append(l.order, name)
 	} else if strings.TrimSpace(first.Text) != strings.TrimSpace(f.Text) {
