@@ -1,9 +1,11 @@
 package notifier
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"maps"
@@ -138,6 +140,9 @@ func paramsIn(line string, spec *model.JobSpec) (map[string]string, error) {
 	for i := range spec.Params {
 		name := spec.Params[i].Name
 		if raw := fields[name]; raw != nil && string(raw) != "null" {
+			if bytes.HasPrefix(raw, []byte(`"`)) && !jsontext.Value(raw).IsValid() { // decoding would replace the invalid parts
+				return nil, fmt.Errorf("has a value for %s that is not UTF-8", name)
+			}
 			text := string(raw)
 			_ = json.Unmarshal(raw, &text) // what is no string stays JSON
 			params[name] = text

@@ -3,11 +3,17 @@ package api
 import (
 	"context"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // AllNamespaces can be passed as the namespace of a list request to select all namespaces.
@@ -104,7 +110,7 @@ func write[T any](ctx context.Context, c *Client, r request) (T, error) {
 
 // writeJSON is write with a body.
 func writeJSON[T any](ctx context.Context, c *Client, r request, body any) (T, error) {
-	raw, err := json.Marshal(body)
+	raw, err := encodeBody(body)
 	if err != nil {
 		var none T
 		return none, fmt.Errorf("encoding the body of %s %s: %w", r.method, r.path, err)
@@ -115,6 +121,20 @@ func writeJSON[T any](ctx context.Context, c *Client, r request, body any) (T, e
 	r.body = raw
 	r.header.Set("Content-Type", "application/json")
 	return write[T](ctx, c, r)
+}
+
+// encodeBody is like json.Marshal, but refuses text that is not UTF-8 instead of altering it.
+func encodeBody(body any) ([]byte, error) {
+	strict := jsonv2.JoinOptions(json.DefaultOptionsV1(), jsontext.AllowInvalidUTF8(false))
+	raw, err := jsonv2.Marshal(body, strict)
+	if err == nil {
+		return raw, nil
+	}
+	_, detailed := jsonv2.Marshal(body, strict, json.ReportErrorsWithLegacySemantics(false)) // only this error has the field
+	if invalid, ok := errors.AsType[*jsontext.SyntacticError](detailed); ok {
+		return nil, fmt.Errorf("%w: %s is not UTF-8: convert it, for example with iconv", model.ErrInvalid, strings.TrimPrefix(string(invalid.JSONPointer), "/"))
+	}
+	return nil, err
 }
 
 // exec is a call whose response has no data.

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -58,6 +59,9 @@ func parseCallBody(data []byte) *callBody {
 		value := values[len(values)-1]
 		// JSON may take six bytes for one. A value that is cut here is still too long for a parameter.
 		b.fields[name], _ = json.Marshal(model.ClipWhole(value, 2*model.MaxRunParamBytes)) // a string can always be encoded
+		if !utf8.ValidString(value) {
+			b.fields[name] = json.RawMessage("\"\xff\"") // stays invalid, so that it is refused if it sets a param
+		}
 		if name == payloadField && strings.HasPrefix(strings.TrimSpace(value), "{") {
 			b.event, b.eventErr = parseObject([]byte(value))
 		}

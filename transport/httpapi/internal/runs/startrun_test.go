@@ -20,3 +20,14 @@ func TestParamsAsWritten(t *testing.T) {
 		t.Errorf("got %v, %v", got, err)
 	}
 }
+
+func TestParamsMustBeUTF8(t *testing.T) {
+	for body, valid := range map[string]bool{
+		"name=M%FCller": false, "{\"name\": \"M\xfcller\"}": false, `{"name": "M\udcfcller"}`: false,
+		"name=M%C3%BCller": true, `{"name": "\ufffd\ud83d\ude00"}`: true,
+	} {
+		if params, err := decode.Params(parseCallBody([]byte(body)).fields); (err == nil) != valid {
+			t.Errorf("%q: got %q, %v", body, params, err)
+		}
+	}
+}
