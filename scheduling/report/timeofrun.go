@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -23,11 +22,11 @@ func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 	}
 	if dayEnd != 0 {
 		times := s.runTimesIn(cmd.Job, table, model.Range{From: cmd.Time, To: dayEnd})
-		if len(times) > 1 && times[0] != cmd.Time {
-			return fmt.Errorf("%w: job %s has several times on that day: name one of them, such as %s or %s",
-				model.ErrInvalid, cmd.Job, times[0].Seconds(), times[1].Seconds())
+		at, err := cronspec.RunTimeOfDate(cmd.Job, cmd.Time, times)
+		if err != nil {
+			return err
 		}
-		cmd.Time = append(times, cmd.Time)[0]
+		cmd.Time = at
 	}
 	due := table.ForRunTime(cmd.Time)
 	cmd.Moved = due.Moved()
@@ -45,15 +44,11 @@ func (s *State) SetTimeOfRun(cmd *fsm.StartRun, dayEnd model.Time) error {
 
 // runTimesIn returns the first two values of run.time that a job has in a range, by its schedules or as a follower.
 func (s *State) runTimesIn(key model.JobKey, table cronspec.Timetable, r model.Range) (times []model.Time) {
-	for due := range table.All(model.Range{From: r.From, To: r.To.Add(jitterOf(s.LatestVersion(key)))}) {
-		if t := due.Time.Add(-due.Jitter()); r.Has(t) && len(times) < 2 {
-			times = append(times, t)
-		} else if len(times) == 2 {
-			return times
-		}
+	if len(table) > 0 {
+		return table.FirstRunTimes(r)
 	}
 	for f := range s.rows(key, r) {
-		if len(table) > 0 || len(times) == 2 {
+		if len(times) == 2 {
 			break
 		}
 		if f.Upstream != nil && !f.HadParams() {

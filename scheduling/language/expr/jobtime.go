@@ -2,6 +2,7 @@ package expr
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -30,6 +31,16 @@ func TimeInJob(spec *model.JobSpec, text string, now model.Time, dir input.Direc
 		return 0, fmt.Errorf("%.64q: use a time after 1970-01-01T00:00:00Z", text)
 	}
 	return model.At(t), nil
+}
+
+// DayEndInJob returns the end of a date such as 2026-03-01 in the job's time zone, or 0 if the text is not a date.
+func DayEndInJob(spec *model.JobSpec, text string) model.Time {
+	day, err := time.Parse(time.DateOnly, strings.TrimSpace(text))
+	if err != nil {
+		return 0
+	}
+	end, _ := TimeInJob(spec, day.AddDate(0, 0, 1).Format(time.DateOnly), 0, input.Past) // 0 if the zone is invalid
+	return end
 }
 
 func zoneOf(spec *model.JobSpec) (*time.Location, error) {

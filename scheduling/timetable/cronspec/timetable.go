@@ -123,6 +123,32 @@ func (t Timetable) ForRunTime(runTime model.Time) (best Due) {
 	return best
 }
 
+// FirstRunTimes returns the first two values of run.time in a range, which tell whether it has exactly one.
+func (t Timetable) FirstRunTimes(r model.Range) (times []model.Time) {
+	var jitter model.Duration
+	for i := range t {
+		jitter = max(jitter, model.Duration(t[i].Offset()))
+	}
+	for due := range t.All(model.Range{From: r.From, To: r.To.Add(jitter)}) {
+		if at := due.Time.Add(-due.Jitter()); r.Has(at) {
+			times = append(times, at)
+		}
+		if len(times) == 2 {
+			break
+		}
+	}
+	return times
+}
+
+// RunTimeOfDate returns the run.time for which a date stands. start is the beginning of that day, and times are the
+// job's first two times in it.
+func RunTimeOfDate(job model.JobKey, start model.Time, times []model.Time) (model.Time, error) {
+	if len(times) > 1 && times[0] != start {
+		return 0, fmt.Errorf("%w: job %s has several times on that day: name one of them, such as %s or %s", model.ErrInvalid, job, times[0].Seconds(), times[1].Seconds())
+	}
+	return append(times, start)[0], nil
+}
+
 // All yields the times in a range in order, including the skipped ones.
 func (t Timetable) All(r model.Range) iter.Seq[Due] {
 	return func(yield func(Due) bool) {

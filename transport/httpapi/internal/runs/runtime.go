@@ -2,8 +2,6 @@ package runs
 
 import (
 	"cmp"
-	"strings"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -25,9 +23,7 @@ func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 		return model.Reason("invalid_time").Wrap(respond.BadRequest("time: %s", err))
 	}
 	cmd.Time = cmd.Time.WholeSeconds()
-	if day, err := time.Parse(time.DateOnly, strings.TrimSpace(req.runTime)); err == nil {
-		req.dayEnd, _ = expr.TimeInJob(spec, day.AddDate(0, 0, 1).Format(time.DateOnly), cmd.At, input.Past) // the zone is known to be valid
-	}
+	req.dayEnd = expr.DayEndInJob(spec, req.runTime)
 	if cmd.NotBefore, err = expr.TimeInJob(spec, req.startAt, cmd.At, input.Future); err != nil {
 		return respond.BadRequest("at: %s", err)
 	}

@@ -60,6 +60,7 @@ type prediction struct {
 // predictRun appends the steps of a run, which needs only its origin and the parameters that are known.
 func (t *Trial) predictRun(steps []Step, job *model.JobSpec, run *model.Run) []Step {
 	run.Namespace, run.Job, run.Version, run.CreatedAt = job.Namespace, job.Name, 1, t.time
+	run.Moved = t.due.Moved()
 	zoneName, _ := job.Zone()
 	zone, err := expr.Zone(zoneName)
 	if err != nil {

@@ -98,6 +98,7 @@ func (t *Trial) apply(ctx context.Context, client *api.Client, node *model.Node,
 	}
 	jobs, warnings := t.rewrite(node)
 	app.Warn(stderr, warnings)
-	_, err := client.Put(ctx, api.PutJobs{Jobs: jobs, Pools: t.pools}, false)
+	calendars := t.keepMove(&jobs[0])
+	_, err := client.Put(ctx, api.PutJobs{Jobs: jobs, Pools: t.pools, Calendars: calendars}, false)
 	return err
 }

@@ -10,11 +10,12 @@ import (
 	"fmt"
 	"slices"
 	"time"
+	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/language/expr"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -40,6 +41,8 @@ type Trial struct {
 	stubs  map[*model.Task]*stub
 	params map[string]string
 	time   model.Time
+	// due is the scheduled time that has this run.time, if there is one.
+	due cronspec.Due
 }
 
 // New checks the options against the content of job files. It takes ownership of the files' jobs.
@@ -67,19 +70,21 @@ func New(files api.PutJobs, o Options) (*Trial, error) {
 		return nil, err
 	}
 	t.addCalledJobs()
-	t.params, err = job.ResolveParams(o.Params)
+	schedules, err := t.setTime(o.Time, model.At(o.Now))
+	if err != nil {
+		return nil, fmt.Errorf("--time: %w", err)
+	}
+	for name, value := range o.Params {
+		if !utf8.ValidString(value) {
+			return nil, fmt.Errorf("--param %s is not UTF-8: convert it, for example with iconv", name)
+		}
+	}
+	t.params, err = job.ResolveParams(job.WithScheduleParams(o.Params, schedules))
 	if missing, ok := errors.AsType[*model.MissingParamError](err); ok {
 		return nil, fmt.Errorf("%w: use --param %s=VALUE", missing, missing.Param)
 	}
 	if err != nil {
 		return nil, errors.New(model.ProblemOf(err))
-	}
-	t.time = model.At(o.Now)
-	if o.Time != "" {
-		t.time, err = expr.TimeInJob(job, o.Time, t.time, input.Past)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("--time: %w", err)
 	}
 	if err := t.setLastSuccess(o.LastSuccess, model.At(o.Now)); err != nil {
 		return nil, fmt.Errorf("--last-success: %w", err)
