@@ -92,6 +92,19 @@ func TestCountedOnce(t *testing.T) {
 	})
 }
 
+func TestTheFirstScrapeShowsEarlierEvents(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := newLab(t)
+		n := l.node(byJob)
+		n.lead()
+		l.put(hourly("a"))
+		l.end(l.start(l.fire("a", "")), time.Second, model.AttemptFailed)
+		p := n.scrape()
+		p.want(t, 1, "rota_job_runs_total", `result="failed"`)
+		p.want(t, 1, "rota_job_duration_seconds_count")
+	})
+}
+
 // TestFirstEventIsAnIncrease: also if it comes before the first scrape of its job.
 func TestFirstEventIsAnIncrease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -9,7 +9,7 @@
 // The counters and histograms of jobs contain only the events that this process observed while it was the leader. A sum
 // over all nodes therefore counts each event once, replaying the log counts nothing, and deleting a job does not lower
 // the counters of its group. Every voter exports the counters, with the value zero if it has never been the leader. A
-// new series is zero in its first scrape, because Prometheus does not treat a first sample as an increase.
+// series that the previous scrape lacked is zero once, because Prometheus does not treat a first sample as an increase.
 //
 // # Limits and failures
 //

@@ -34,6 +34,8 @@ type tallies struct {
 	jobs, groups map[series]*tally
 	// grouped: the latest scrape has found too many jobs.
 	grouped bool
+	// scraped is true after the first scrape of this process.
+	scraped bool
 }
 
 func newTallies(s Settings) tallies {

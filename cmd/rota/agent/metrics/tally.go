@@ -65,6 +65,9 @@ func (ts *tallies) export(p Page, leader bool) {
 	duration := prometheus.NewDesc("rota_job_duration_seconds", "From the start of a run to its end.", jobLabels(), nil)
 	lateness := prometheus.NewDesc("rota_job_lateness_seconds", "From a fire time to the start of its run.", jobLabels(), nil)
 	for s, t := range ts.exported() {
+		if !ts.scraped { // no series is new without an earlier scrape
+			t.shown, t.duration.shown, t.lateness.shown = true, true, true
+		}
 		for o, n := range t.fires {
 			fires(float64(n)*Bool(t.shown), s.labels(o.name, o.reason)...)
 		}
@@ -80,6 +83,7 @@ func (ts *tallies) export(p Page, leader bool) {
 			t.duration.shown, t.lateness.shown = false, false
 		}
 	}
+	ts.scraped = true
 }
 
 // histogram is of durations, in seconds.
