@@ -112,6 +112,25 @@ func TestANodeThatBecomesAbsentAfterTheCutIsLeftOut(t *testing.T) {
 	}
 }
 
+func TestANodeThatNoLongerMatchesIsLeftOut(t *testing.T) {
+	for policy, want := range map[string]string{
+		model.AbsentSkip: "succeeded: 2 done, 0 failed, left out [n2]",
+		model.AbsentFail: "failed: 2 done, 1 failed, left out []",
+	} {
+		constrain := func(s *model.JobSpec) {
+			s.Tasks[0].Shards.AbsentNodes = policy
+			s.Constraints = []model.Constraint{{Attribute: "label.role", Operator: "!=", Value: "db"}}
+		}
+		withPerNodeJob(t, constrain, func(s *perNodeScene) {
+			node := *s.store.Read().Node("n2")
+			node.Labels = map[string]string{"role": "db"}
+			s.apply(model.OpRegisterNode, fsm.RegisterNode{At: s.now(), Node: node})
+			s.after(12 * time.Second)
+			s.want(want)
+		})
+	}
+}
+
 func TestAShortRestartKeepsTheShard(t *testing.T) {
 	withPerNodeJob(t, rolling, func(s *perNodeScene) {
 		s.stops["n2"]()

@@ -113,6 +113,19 @@ func (c *Cluster) whyLeftOut(s *model.Shard) string {
 	return fmt.Sprintf("its node %s is %s", n.Name, why)
 }
 
+// whyExcluded is like whyLeftOut for a node that no longer meets the rules, for example because it has lost a label. A node
+// that was named for the run, or for which the run was called, is never left out for that reason.
+func (c *Cluster) whyExcluded(run *model.Run, s *model.Shard, rules *Rules) string {
+	if s.NodeID == "" || run == nil || run.BoundByCall() {
+		return ""
+	}
+	n, anyVersion := c.view.Node(s.NodeID), rules.inAnyFormat()
+	if n == nil || mayEverTake(n, anyVersion, s.Weight) || run.Selection.Requires(s.Job, s.Task, n.Name) || !fsm.MayLeaveOut(c.view, s) {
+		return ""
+	}
+	return "its node " + n.Name + " no longer meets the task's requirements (" + whyNever(n, anyVersion, s.Weight) + ")"
+}
+
 func isOutdated(n *model.Node, rules *Rules) bool {
 	return rules != nil && !n.Understands(rules.kind.format)
 }

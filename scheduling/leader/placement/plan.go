@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -58,7 +59,7 @@ func (p *Plan) examine(c *Cluster, book *RuleBook, run *model.Run, s *model.Shar
 		return nil, false
 	}
 	s, rules := c.withAwaitedNode(run, s, book.OfShard(c.view, run, s))
-	absence := c.whyLeftOut(s)
+	absence := cmp.Or(c.whyLeftOut(s), c.whyExcluded(run, s, rules))
 	if absence == "" && p.strand(s, c.orphaned(run, s, rules)) {
 		return nil, true
 	}
