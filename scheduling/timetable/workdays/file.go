@@ -25,7 +25,10 @@ type File struct {
 }
 
 // foldForm is where iCalendar breaks a long line, which may be within a character.
-var foldForm = lazyregexp.New(`\r?\n[ \t]`)
+var foldForm = lazyregexp.New(`(\r*\n|\r)[ \t]`)
+
+// lineEnd matches the line ends that contain a carriage return.
+var lineEnd = lazyregexp.New(`\r+\n|\r`)
 
 // Read takes iCalendar, or the JSON of holiday-cn. The lists are valid and sorted.
 func Read(content []byte) (*File, error) {
@@ -45,7 +48,7 @@ func Read(content []byte) (*File, error) {
 	case bytes.HasPrefix(start, []byte("{")):
 		err = f.readHolidayCN(start)
 	case bytes.EqualFold(start[:min(len(start), len(begin))], []byte(begin)):
-		err = f.readICalendar(start)
+		err = f.readICalendar(lineEnd().ReplaceAll(start, []byte("\n")))
 	case bytes.HasPrefix(start, []byte("<")):
 		err = errors.New("this is a web page: download the raw .ics or .json file")
 	default:

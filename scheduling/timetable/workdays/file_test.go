@@ -148,3 +148,12 @@ func TestRulesFromTheFirstYear(t *testing.T) {
 		t.Errorf("got %v, want a refusal", err)
 	}
 }
+
+func TestLineEnds(t *testing.T) {
+	for _, end := range []string{"\n", "\r", "\r\r\n"} {
+		f, err := Read([]byte(strings.ReplaceAll(ical("DTSTART:20270101|SUMMARY:New| Year"), "\r\n", end)))
+		if err != nil || f.String() != "-2027-01-01 NewYear" {
+			t.Errorf("%q: got %v, %v", end, f, err)
+		}
+	}
+}
