@@ -77,6 +77,7 @@ func Organize(root *cobra.Command) {
 	wrapHelp(root)
 	defaultUsage := new(cobra.Command).UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		ShortenSwitches(cmd)
 		if cmd.HasParent() {
 			return defaultUsage(cmd)
 		}

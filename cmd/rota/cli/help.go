@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 )
@@ -32,6 +33,20 @@ func definition(line string) (term, description string, ok bool) {
 		}
 	}
 	return "", "", false
+}
+
+// switchValue hides the method IsBoolFlag of a value, because of which pflag prints "[=true|false]" after a flag.
+type switchValue struct{ pflag.Value }
+
+// ShortenSwitches makes the usage of a command show its boolean flags without a value. Call it only after parsing.
+func ShortenSwitches(cmd *cobra.Command) {
+	for _, flags := range []*pflag.FlagSet{cmd.LocalFlags(), cmd.InheritedFlags()} {
+		flags.VisitAll(func(f *pflag.Flag) {
+			if f.Value.Type() == "bool" {
+				f.Value = switchValue{f.Value}
+			}
+		})
+	}
 }
 
 // wrapHelp makes the help of all commands fit a terminal. A pipe gets the text as it is written.

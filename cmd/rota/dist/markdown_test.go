@@ -32,6 +32,7 @@ func reference(root *cobra.Command) []byte {
 			all = append(all, cmd)
 		}
 	}
+	cli.ShortenSwitches(root)
 	fmt.Fprintf(&b, "\n### Global flags\n")
 	writeBlock(&b, "text", root.PersistentFlags().FlagUsagesWrapped(flagColumns))
 	for _, cmd := range all {
@@ -59,6 +60,7 @@ func withSubcommands(commands []*cobra.Command) []*cobra.Command {
 func writeCommand(b *bytes.Buffer, cmd *cobra.Command) {
 	fmt.Fprintf(b, "\n## %s\n\n", cmd.CommandPath())
 	writeText(b, cmp.Or(cmd.Long, cmd.Short+"."))
+	cli.ShortenSwitches(cmd)
 	usage := cmd.UseLine()
 	if !cmd.Runnable() || cmd.Name() == "completion" {
 		names := make([]string, 0, len(cmd.Commands()))
