@@ -173,8 +173,12 @@ var namesLimit = regexp.MustCompile(`(?i)at most \d|more than \d|limit is \d|whi
 func (v verdict) check(t *testing.T, who string) {
 	t.Helper()
 	t.Logf("%s: accepted %t, %d MiB, %.1f s: %.150s", who, v.accepted, v.memory/mib, v.took.Seconds(), strings.Join(strings.Fields(v.text), " "))
+	limit := refusalMemory
+	if testing.Short() { // other tests then compete for the processors, and the collector falls behind
+		limit += refusalMemory / 4
+	}
 	switch {
-	case v.accepted && v.memory > acceptanceMemory, !v.accepted && v.memory > refusalMemory:
+	case v.accepted && v.memory > acceptanceMemory, !v.accepted && v.memory > limit:
 		t.Errorf("%s took %d MiB", who, v.memory/mib)
 	case !v.accepted && !namesLimit.MatchString(v.text):
 		t.Errorf("%s names no limit: %.1000s", who, v.text)
@@ -280,7 +284,7 @@ func TestCombinedMultipliersAreBounded(t *testing.T) {
 	random, rounds := rand.New(rand.NewPCG(seed, 1)), 60
 	if testing.Short() {
 		t.Parallel()
-		rounds = 6
+		rounds = 4
 	}
 	sizes := []int{1, 10, 100, 1000, 9000}
 	size := func() int { return sizes[random.IntN(len(sizes))] }

@@ -158,7 +158,7 @@ func TestFilesTooLargeForOneApply(t *testing.T) {
 		return b.String()
 	}
 	for _, command := range []string{"validate", "plan", "apply"} {
-		if got := execute(t.Context(), jobs(9), command, "-"); got.code != 2 || !strings.Contains(got.stderr, "at most 8388608 can be applied at once") {
+		if got := execute(t.Context(), jobs(9), command, "-"); got.code != 2 || !strings.Contains(got.stderr, "At most 8388608 bytes can be applied at once") {
 			t.Errorf("%s: %.300s", command, got)
 		}
 	}

@@ -11,7 +11,7 @@ const (
 	// The limits of the decoder keep what it makes of files with smallFilesTokens below decodeMemory. By default, Go would
 	// allow as much again for garbage.
 	smallFilesTokens = 500_000
-	decodeMemory     = 200 << 20
+	decodeMemory     = 190 << 20
 )
 
 // limiting is held while the soft memory limit of the process is changed.
