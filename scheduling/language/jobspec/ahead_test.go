@@ -30,8 +30,12 @@ func TestParsingAheadChangesNothing(t *testing.T) {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
 		}
 		describe(Options{Go: spawn, Limits: Limits{HeldTokens: 10_000}})
-		if spawned != len(sources)-1 {
-			t.Errorf("%s: %d of %d files were parsed ahead; want all but the first, and none on a server", name, spawned, len(sources))
+		want := len(sources) - 1
+		if name == "shared" {
+			want-- // the file with declarations is parsed before the others
+		}
+		if spawned != want {
+			t.Errorf("%s: %d of %d files were parsed ahead; want all but the first of each kind, and none on a server", name, spawned, len(sources))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
@@ -111,14 +112,23 @@ type decoder struct {
 	generatedAtTop int  // the top-level blocks that dynamic blocks have generated in the current file
 }
 
-// decode reads the sources one after the other, or, where some may declare what
-// others refer to, first the syntax of all of them: that takes far more memory.
+// decode reads the sources in order. Syntax takes far more memory than jobs do, so only the sources that may declare something
+// for the others are parsed in advance.
 func (d *decoder) decode(sources []Source, inputs []Input) {
-	shared := slices.ContainsFunc(sources, mayDeclare)
-	if shared {
-		for src, syntax := range parseAhead(sources, d.spawn) {
-			d.guard(src, func() { d.open(src, syntax) })
+	var declaring, plain []Source
+	declares := make([]bool, len(sources))
+	for i, src := range sources {
+		if declares[i] = mayDeclare(src); declares[i] {
+			declaring = append(declaring, src)
+		} else {
+			plain = append(plain, src)
 		}
+	}
+	var opened [][]file // for each declaring source, its file or none
+	for src, syntax := range parseAhead(declaring, d.spawn) {
+		before := len(d.files)
+		d.guard(src, func() { d.open(src, syntax) })
+		opened = append(opened, slices.Clone(d.files[before:]))
 	}
 	if d.env.memory.reported { // Files were left out, so references to their declarations would fail.
 		return
@@ -128,13 +138,17 @@ func (d *decoder) decode(sources []Source, inputs []Input) {
 	for _, f := range d.files {
 		d.guard(f.src, func() { d.env.declareTemplates(f.src.Bytes, f.body, true) })
 	}
-	if shared {
-		d.readAll()
-	} else {
-		for src, syntax := range parseAhead(sources, d.spawn) {
+	d.files = nil
+	nextPlain, stop := iter.Pull2(parseAhead(plain, d.spawn))
+	defer stop()
+	for i := 0; i < len(sources) && !d.env.memory.reported; i++ {
+		if declares[i] {
+			d.files, opened[0], opened = opened[0], nil, opened[1:]
+		} else {
+			src, syntax, _ := nextPlain()
 			d.guard(src, func() { d.open(src, syntax) })
-			d.readAll()
 		}
+		d.readAll()
 	}
 	d.checkJobs(sources)
 	d.checkPools()

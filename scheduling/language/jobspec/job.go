@@ -92,6 +92,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 }
 
 func (j *jobBlock) decodeBlocks() {
+	j.spec.Tasks = slices.Grow(j.spec.Tasks, min(len(j.blocks.OfType("task")), model.MaxTasks)) // appending would waste up to half of the memory
 	for _, inner := range j.blocks {
 		if j.isTooLarge() || j.env.memory.reported {
 			return
