@@ -83,12 +83,15 @@ type ApprovedHosts struct {
 	Task string `codec:"t"`
 	// Names is sorted.
 	Names []string `codec:"n,omitempty"`
+	// Excluded has, by StepName, one bit for each name. It is set if that host did not suit the task. A task that suited all is omitted.
+	Excluded map[string][]byte `codec:"x,omitempty"`
 }
 
-// Has reports whether a node is listed.
-func (h *ApprovedHosts) Has(name string) bool {
-	_, found := slices.BinarySearch(h.Names, name)
-	return found
+// Allows reports whether a task of a job may work on a node.
+func (h *ApprovedHosts) Allows(job, task, node string) bool {
+	i, found := slices.BinarySearch(h.Names, node)
+	excluded := h.Excluded[StepName(job, task)]
+	return found && (i/8 >= len(excluded) || excluded[i/8]&(1<<(i%8)) == 0)
 }
 
 func (v *validator) approvers(path string, t *Task) {

@@ -129,6 +129,9 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 		if v.Settings().Supports(model.FeatureApprovedHosts) {
 			d.Hosts = placement.HostsToApprove(v, run, s.Task)
 		}
+		if model.SizeUpTo(d.Hosts, maxWaitBytes) > maxWaitBytes {
+			err = fmt.Errorf("the hosts of the tasks after this approval take more than %d bytes: split the job, or give its tasks the same constraints", maxWaitBytes)
+		}
 	}
 	if err != nil {
 		d = decision(s, fsm.WaitFail, "%s", in.mask(err.Error()))

@@ -141,3 +141,41 @@ func TestARunnerHarmsNoOtherRun(t *testing.T) {
 	f.await("status "+second, "State succeeded")
 	f.rota("", "", words("status "+first), 0, "succeeded")
 }
+
+func TestEachTaskKeepsTheHostsOfItsLatestApproval(t *testing.T) {
+	t.Parallel()
+	f, words, dir := newHostFarm(t, 2), strings.Fields, t.TempDir()
+	task := func(name, after string) string {
+		return fmt.Sprintf("task %q {\n use = \"touch\"\n depends_on = [%q]\n constraint {\n attribute = \"label.%[1]s\"\n value = \"yes\"\n }\n}\n", name, after)
+	}
+	f.rota("", fmt.Sprintf(`task_template "touch" {
+  driver  = "shell"
+  command = "touch %s/run-$ROTA_TASK.$ROTA_NODE"
+  shards { per_node = true }
+}
+task_template "ask" {
+  driver  = "approval"
+  timeout = "1h"
+}
+job "rollout" {
+  task "first" { use = "ask" }
+  task "second" {
+    use        = "ask"
+    depends_on = ["first"]
+  }
+%s}`, dir, task("app", "first")+task("db", "first")+task("late", "second")+task("none", "first")), words("apply -"), 0)
+	f.rota("", "", words("node label web1 app=yes"), 0)
+	f.rota("", "", words("node label web2 db=yes"), 0)
+	id := strings.TrimSpace(f.rota("", "", words("run rollout -q"), 0).Stdout)
+	f.await("status "+id, "Hosts that task first covers: 2 (web1, web2)")
+
+	f.rota("", "", words("node label web1 db=yes late=yes none=yes"), 0)
+	f.rota("", "", words("approve "+id+" first"), 0)
+	f.await("status "+id, "Hosts that task second covers: 1 (web1)")
+	f.rota("", "", words("approve "+id+" second"), 0)
+	f.await("status "+id, "State failed")
+	f.await("why "+id, "none of the hosts that approval first has listed")
+	if hosts := restarted(t, dir); hosts != "app.web1 db.web2 late.web1" {
+		t.Errorf("the tasks have run on %s", hosts)
+	}
+}

@@ -14,32 +14,58 @@ import (
 
 // HostsToApprove returns the hosts that the tasks after an approval can work on, including the tasks of the jobs that they
 // call. It returns nil if none of those tasks is about particular hosts.
-func HostsToApprove(v *fsm.View, run *model.Run, approval string) *model.ApprovedHosts {
+func HostsToApprove(v *fsm.View, run *model.Run, question string) *model.ApprovedHosts {
 	spec := v.Spec(run)
-	order := model.NewEndings(spec, []string{approval})
-	steps := stepsOfTasks(v, spec, func(t *model.Task) bool { return order.Before(t, approval) })
+	order := model.NewEndings(spec, []string{question})
+	steps := stepsOfTasks(v, spec, func(t *model.Task) bool { return order.Before(t, question) })
 	steps = slices.DeleteFunc(steps, func(s step) bool { return !s.isPerNode() && !run.Selection.Limits(s.job, s.task.Name) })
 	if len(steps) == 0 {
 		return nil
 	}
-	steps = distinctSteps(steps)
-	hosts, earlier := &model.ApprovedHosts{Task: approval}, approvalsBefore(v, run, approval)
-	for _, n := range selectedMembers(v, run.Selection.Chosen()) {
-		if suitsAny(steps, n) && isListedByAll(earlier, n) {
-			hosts.Names = append(hosts.Names, n.Name)
+	distinct := distinctSteps(slices.Clone(steps))
+	nodes := slices.DeleteFunc(selectedMembers(v, run.Selection.Chosen()), func(n *model.Node) bool { return !suitsAny(distinct, n) })
+	hosts, excluded := &model.ApprovedHosts{Task: question, Excluded: map[string][]byte{}}, map[fitKey][]byte{}
+	for _, n := range nodes {
+		hosts.Names = append(hosts.Names, n.Name)
+	}
+	for _, s := range distinct {
+		excluded[s.fit()] = unsuitedBits(s, nodes)
+	}
+	for _, s := range steps {
+		if bits := excluded[s.fit()]; bits != nil {
+			hosts.Excluded[model.StepName(s.job, s.task.Name)] = bits
 		}
 	}
 	return hosts
 }
 
-// IsApproved returns a function that reports whether the approvals before a task have listed a node.
-func IsApproved(v *fsm.View, run *model.Run, task string) func(*model.Node) bool {
-	lists := approvalsBefore(v, run, task)
-	return func(n *model.Node) bool { return isListedByAll(lists, n) }
+// unsuitedBits returns a bit for each node, which is set if the node does not suit a step. It returns nil if all do.
+func unsuitedBits(s step, nodes []*model.Node) (bits []byte) {
+	for i, n := range nodes {
+		if s.suits(n) {
+			continue
+		}
+		if bits == nil {
+			bits = make([]byte, (len(nodes)+7)/8)
+		}
+		bits[i/8] |= 1 << (i % 8)
+	}
+	return bits
 }
 
-func isListedByAll(lists []*model.ApprovedHosts, n *model.Node) bool {
-	return !slices.ContainsFunc(lists, func(hosts *model.ApprovedHosts) bool { return !hosts.Has(n.Name) })
+// approval holds the hosts that the latest approvals before a task have listed. The zero value allows all nodes.
+type approval struct {
+	job, task string
+	lists     []*model.ApprovedHosts
+}
+
+func (a approval) allows(n *model.Node) bool {
+	return !slices.ContainsFunc(a.lists, func(hosts *model.ApprovedHosts) bool { return !hosts.Allows(a.job, a.task, n.Name) })
+}
+
+// IsApproved returns a function that reports whether the approvals before a task allow a node.
+func IsApproved(v *fsm.View, run *model.Run, task string) func(*model.Node) bool {
+	return approvalOf(v, run, task).allows
 }
 
 // withCallers yields a run and one of its tasks, and then each run and task that has called it.
@@ -51,17 +77,51 @@ func withCallers(v *fsm.View, run *model.Run, task string) iter.Seq2[*model.Run,
 	}
 }
 
-// approvalsBefore returns the hosts of the approvals among the ancestors of a task, and of the tasks that have called its run.
-func approvalsBefore(v *fsm.View, run *model.Run, task string) (lists []*model.ApprovedHosts) {
+// approvalOf looks for approvals before a task, and then before each task that has called its run. A later question replaces an
+// earlier one, so that a run can create hosts between the two.
+func approvalOf(v *fsm.View, run *model.Run, task string) approval {
+	found := approval{job: run.Job, task: task}
 	for run, task := range withCallers(v, run, task) {
-		for _, hosts := range run.Hosts {
-			t := v.TaskSpec(run, task)
-			if t != nil && v.TaskSpec(run, hosts.Task).IsApproval() && model.NewEndings(v.Spec(run), []string{hosts.Task}).Before(t, hosts.Task) {
-				lists = append(lists, hosts)
-			}
+		if found.lists = latestApprovals(v, run, task); found.lists != nil {
+			break
 		}
 	}
-	return lists
+	return found
+}
+
+// latestApprovals returns the hosts of the approvals among a task's ancestors that no other of them follows.
+func latestApprovals(v *fsm.View, run *model.Run, task string) (latest []*model.ApprovedHosts) {
+	t := v.TaskSpec(run, task)
+	if t == nil || run.Hosts == nil {
+		return nil
+	}
+	lists := slices.DeleteFunc(slices.Clone(run.Hosts), func(h *model.ApprovedHosts) bool { return !v.TaskSpec(run, h.Task).IsApproval() })
+	var names []string
+	for _, h := range lists {
+		names = append(names, h.Task)
+	}
+	order := model.NewEndings(v.Spec(run), names)
+	lists = slices.DeleteFunc(lists, func(h *model.ApprovedHosts) bool { return !order.Before(t, h.Task) })
+	for _, h := range lists {
+		if !slices.ContainsFunc(lists, func(later *model.ApprovedHosts) bool { return order.Before(v.TaskSpec(run, later.Task), h.Task) }) {
+			latest = append(latest, h)
+		}
+	}
+	return latest
+}
+
+// whyNoneIsApproved returns why a per_node task fails instead of waiting, or "". Waiting for other hosts would not help.
+func (c *Cluster) whyNoneIsApproved(s *model.Shard, rules *Rules) string {
+	if rules == nil || rules.approved.lists == nil {
+		return ""
+	}
+	for n := range c.view.Nodes() {
+		if n.Status != model.NodeLeft && mayEverTake(n, rules, s.Weight) {
+			return ""
+		}
+	}
+	return "none of the hosts that approval " + rules.approved.lists[0].Task + " has listed can run the task: " +
+		"start a new run, and put the approval after any task that creates or labels the hosts"
 }
 
 // approvedKey identifies the rules of a task under the approvals of its run and of that run's callers.
@@ -88,16 +148,20 @@ func (b *RuleBook) withinApprovals(rules *Rules, v *fsm.View, run *model.Run, s 
 	defer b.mu.Unlock()
 	if b.approved[key] == nil {
 		evictOne(b.approved, maxCompiled)
-		b.approved[key] = rules.onlyOn(approvalsBefore(v, run, s.Task))
+		b.approved[key] = rules.onlyOn(approvalOf(v, run, s.Task))
 	}
 	return b.approved[key]
 }
 
-func (r *Rules) onlyOn(lists []*model.ApprovedHosts) *Rules {
-	if len(lists) == 0 {
+func (r *Rules) onlyOn(a approval) *Rules {
+	if a.lists == nil {
 		return r
 	}
-	narrowed, digest := *r, sha256.Sum256(model.Marshal(lists))
-	narrowed.plain, narrowed.approved, narrowed.terms = false, lists, r.terms+"approved "+string(digest[:])
+	terms := sha256.New()
+	for _, hosts := range a.lists {
+		terms.Write(model.Marshal([]any{hosts.Names, hosts.Excluded[model.StepName(a.job, a.task)]}))
+	}
+	narrowed := *r
+	narrowed.plain, narrowed.approved, narrowed.terms = false, a, r.terms+"approved "+string(terms.Sum(nil))
 	return &narrowed
 }

@@ -55,7 +55,7 @@ func (r *Rules) whyUnmet(n *candidate) string {
 	case needsPodman:
 		return "podman is not available"
 	case needsApproval:
-		return "it was not among the hosts of the approval"
+		return "not among the hosts of the approval"
 	case needsCapacity:
 		return fmt.Sprintf("its capacity is less than the weight %d of another task in the workspace", r.minCapacity)
 	default:
@@ -104,7 +104,7 @@ func (r *Rules) unmet(n *candidate) string {
 	if n.node.Capacity < r.minCapacity {
 		return needsCapacity
 	}
-	if !isListedByAll(r.approved, n.node) {
+	if !r.approved.allows(n.node) {
 		return needsApproval
 	}
 	return ""

@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,7 +28,7 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	skips := rule == nil || rule.SkipsAbsent()
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	anyVersion, calls := rules.inAnyFormat(), c.callsJob(s)
-	if why := c.whyNamedIsLost(s, anyVersion); why != "" {
+	if why := cmp.Or(c.whyNamedIsLost(s, anyVersion), c.whyNoneIsApproved(s, anyVersion)); why != "" {
 		return fsm.Cut{AttemptRef: s.Ref(), Failure: why}
 	}
 	for n := range c.view.Nodes() {

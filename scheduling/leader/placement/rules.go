@@ -29,8 +29,8 @@ type Rules struct {
 	minCapacity int
 	// selection is set if the constraints include those of a run's selection.
 	selection *model.RunSelection
-	// approved holds the hosts of each approval before the task. A node must be in all of these lists.
-	approved []*model.ApprovedHosts
+	// approved limits the task to the hosts of the approvals before it.
+	approved approval
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }

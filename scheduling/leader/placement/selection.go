@@ -93,6 +93,8 @@ func (s step) whyNot(n *model.Node) string { return whyNever(n, s.rules, s.task.
 
 func (s step) suits(n *model.Node) bool { return mayEverTake(n, s.rules, s.task.Load()) }
 
+func (s step) fit() fitKey { return fitKey{s.rules.class(), s.task.Load()} }
+
 func (s step) String() string { return fmt.Sprintf("task %s of job %s", s.task.Name, s.job) }
 
 // stepsOf returns the steps of a job and of the current versions of all jobs that it calls. The steps that a per_node call
@@ -212,7 +214,7 @@ func suitsAny(steps []step, n *model.Node) bool {
 func limitSteps(steps []step, selection *model.NodeSelection, selected []*model.Node) (*model.RunSelection, error) {
 	result, isSupport, isFeasible := &model.RunSelection{NodeSelection: *selection}, supportIn(steps), map[fitKey]bool{}
 	for _, s := range steps {
-		key := fitKey{s.rules.class(), s.task.Load()}
+		key := s.fit()
 		if _, known := isFeasible[key]; !known {
 			isFeasible[key] = slices.ContainsFunc(selected, s.suits)
 		}
@@ -255,7 +257,7 @@ func noteUnsuited(result *model.RunSelection, s step, selected []*model.Node) er
 func distinctSteps(steps []step) []step {
 	seen := map[fitKey]bool{}
 	return slices.DeleteFunc(steps, func(s step) bool {
-		key := fitKey{s.rules.class(), s.task.Load()}
+		key := s.fit()
 		known := seen[key]
 		seen[key] = true
 		return known

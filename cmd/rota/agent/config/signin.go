@@ -43,7 +43,6 @@ type OIDCGroup struct {
 	Jobs       []string `hcl:"jobs,optional"`
 }
 
-// provider returns the settings of the block, without reading the files that it names.
 // GroupNames returns the names of the group blocks. o may be nil.
 func (o *OIDCConfig) GroupNames() (names []string) {
 	if o == nil {
@@ -55,6 +54,7 @@ func (o *OIDCConfig) GroupNames() (names []string) {
 	return names
 }
 
+// provider returns the settings of the block, without reading the files that it names.
 func (o *OIDCConfig) provider() *httpapi.OIDC {
 	p := &httpapi.OIDC{
 		Name: o.Name, Issuer: o.Issuer, ClientID: o.ClientID, RedirectURL: o.RedirectURL,
