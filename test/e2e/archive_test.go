@@ -2,13 +2,16 @@ package e2e
 
 import (
 	"encoding/csv"
+	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -281,7 +284,54 @@ func TestAnIdempotencyKeyOutlastsMemory(t *testing.T) {
 	p.expect(0, `"archived": true`, "status", first, "-o", "json")
 	p.expect(0, first+".*succeeded", "run", "invoice", "--idempotency-key", "42", "--wait")
 	p.expect(2, "different request", "run", "invoice", "--idempotency-key", "42", "--in", "1h")
-	if text, _ := os.ReadFile(charges); strings.Count(string(text), "\n") != 4 {
+	delayed := []string{"run", "invoice", "--idempotency-key", "43", "--wait", "-q", "--tz", "UTC", "--at", time.Now().UTC().Add(15 * time.Second).Format(time.TimeOnly)}
+	if once, again := c.CLI(p.n, delayed...), c.CLI(p.n, delayed...); once.Code != 0 || again.Code != 0 || again.Stdout != once.Stdout {
+		t.Errorf("a time of day that has passed changes the request: %+v, and then %+v", once, again)
+	}
+	if text, _ := os.ReadFile(charges); strings.Count(string(text), "\n") != 5 {
 		t.Errorf("the runs are:\n%s", text)
+	}
+}
+
+func TestAFailedPushThatHasLeftMemoryStaysARepeat(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{Nodes: 1})
+	p := past{t, c, c.Nodes[0]}
+	const job = `job "deploy" {
+  history { runs = 2 }
+  param "ref" { required = true }
+  param "after" { required = true }
+  trigger "call" { params = ["ref", "after"] }
+  task "t" {
+    when    = params.ref == "refs/heads/main"
+    command = "test"
+    args    = [params.after, "!=", "aaa"]
+  }
+}`
+	if r := c.StartCLI(p.n, job, "apply", "-").Wait(); r.Code != 0 {
+		t.Fatalf("%+v", r)
+	}
+	push := func(branch, commit string) (called api.Called) {
+		body := asJSON(map[string]string{"ref": "refs/heads/" + branch, "after": commit})
+		req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, p.n.Addr(c)+"/v1/jobs/deploy/call", strings.NewReader(body))
+		req.Header = http.Header{"Content-Type": {"application/json"}, "X-Github-Event": {"push"}}
+		resp, err := http.DefaultClient.Do(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer resp.Body.Close()
+		if err := json.NewDecoder(resp.Body).Decode(&called); err != nil {
+			t.Fatal(err)
+		}
+		p.expect(0, `State +(succeeded|failed|skipped)`, "status", called.RunID)
+		return called
+	}
+	failed, deployed := push("main", "aaa").RunID, push("main", "bbb").RunID
+	for i := range 4 {
+		push("feature", fmt.Sprint("ccc", i))
+	}
+	p.expect(0, `"archived": true`, "status", failed, "-o", "json")
+	if again := push("main", "aaa"); !again.Repeated || again.RunID != failed {
+		t.Errorf("the old commit has run after run %s: %+v", deployed, again)
 	}
 }

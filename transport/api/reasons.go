@@ -12,6 +12,8 @@ const (
 	ReasonUnknownRoute = "unknown_route"
 	// ReasonMissingParam means that the required parameter that the subject names has no value.
 	ReasonMissingParam = "missing_param"
+	// ReasonKeyReused means that the idempotency key belongs to a different request.
+	ReasonKeyReused = "key_reused"
 	// ReasonSecured means that TLS is required because the cluster is secured.
 	ReasonSecured = "secured"
 	// ReasonNoCluster means that there is no leader because the agent has not joined or formed a cluster yet.

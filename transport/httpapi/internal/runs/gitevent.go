@@ -119,11 +119,11 @@ func (a *API) keyOfEvent(v *fsm.View, job *model.Job, e *gitEvent) (key, repeate
 func isSuperseded(v *fsm.View, run *model.Run) bool {
 	for later := range v.RunsBack(run.JobKey()) {
 		if later.ID == run.ID {
-			break
+			return false
 		}
 		if (later.Trigger == model.TriggerCall || later.ByHand()) && !later.Idle && !later.NeverRan() {
 			return true
 		}
 	}
-	return false
+	return true // the run has left memory, and so may have later ones
 }

@@ -127,7 +127,7 @@ func (a *API) recallRun(req *runRequest, params paramSource) (startedRun, error)
 }
 
 func reusedKey(run, how string) error {
-	return fmt.Errorf("%w: the idempotency key belongs to run %s, which %s: use a new key to start another run", model.ErrInvalid, run, how)
+	return model.Reason(api.ReasonKeyReused).Errorf("%w: the idempotency key belongs to run %s, which %s; nothing was started: use a new key only if you want another run", model.ErrInvalid, run, how)
 }
 
 // checkSameRequest refuses a request that has the idempotency key of a run, but asks for other work. The error quotes no

@@ -152,7 +152,7 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 		}
 		return a.Show(cmd, plan, func(w *app.Output) { writePart(w, &plan) })
 	}
-	run, err := client.StartRun(cmd.Context(), key, request)
+	run, err := startRun(a, cmd, client, key, request, &o.times)
 	if err != nil {
 		return withParamAdvice(cmd, client, key, err)
 	}
@@ -160,6 +160,20 @@ func runJob(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey
 		noteWhatCounts(a, cmd, &run.Run)
 	}
 	return sayStarted(a, cmd, client, &run, o, "started")
+}
+
+// startRun sends a request for a run. A time of day such as --at 18:30 moves to the next day once it has passed, so a repeated
+// command that is refused asks again with the time that it meant a day ago. Its key is known by then, so that starts nothing.
+func startRun(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey, request api.RunOptions, times *runTimes) (api.Run, error) {
+	run, err := client.StartRun(cmd.Context(), key, request)
+	if reason, _ := api.ErrorReason(err); reason != api.ReasonKeyReused {
+		return run, err
+	}
+	earlier := request
+	if times.addTo(&earlier, cmd, client, a.Now().AddDate(0, 0, -1)) != nil || earlier.At == request.At && earlier.Time == request.Time {
+		return run, err
+	}
+	return client.StartRun(cmd.Context(), key, earlier)
 }
 
 // noteWhatCounts says if a new run is a side run, or counts for a past time.
