@@ -60,7 +60,7 @@ func (d *Defaults) Fill(s *JobSpec) *FieldError {
 func (d *Defaults) inheritedEnvBytes(s *JobSpec) (total int) {
 	const framing = 2 // the lengths of a name and a value
 	perTask := 0
-	for name, value := range d.Env {
+	for name, value := range d.Env { // order does not matter: it is a sum
 		perTask += framing + len(name) + len(value)
 	}
 	for i := range s.Tasks {
@@ -68,7 +68,7 @@ func (d *Defaults) inheritedEnvBytes(s *JobSpec) (total int) {
 			continue
 		}
 		total += perTask
-		for name := range s.Tasks[i].Env {
+		for name := range s.Tasks[i].Env { // order does not matter: it is a sum
 			total -= len(d.Env[name])
 		}
 	}
