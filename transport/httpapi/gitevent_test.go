@@ -118,7 +118,7 @@ func TestARepeatedEventRunsOnlyAfterItsOwnFailure(t *testing.T) {
 	}
 	wantRepeat := func(after string) {
 		t.Helper()
-		for _, header := range [][]string{nil, {"X-GitHub-Event", "push"}, {"X-Gitlab-Event", "Push Hook", "Idempotency-Key", "other"}} {
+		for _, header := range [][]string{nil, {"X-GitHub-Event", "push"}, {"X-Gitlab-Event", "Push Hook", "Idempotency-Key", "other"}, {"Webhook-Id", "other", "Webhook-Signature", "v1,b2xk"}} {
 			if started := send(after, header...); len(started) > 0 {
 				t.Fatalf("the push of %s with %q has run again", after, header)
 			}
@@ -144,13 +144,40 @@ func TestARepeatedEventRunsOnlyAfterItsOwnFailure(t *testing.T) {
 	}
 }
 
-func TestEventsFromATemplateOfGitLabDifferByTheirKeys(t *testing.T) {
-	w := callable(t)
-	for _, c := range []struct {
-		key    string
-		status int
-	}{{"a", 201}, {"b", 201}, {"a", 200}} {
-		answer[api.Called](t, w.as("hook", "POST", deployCall, `{"ref": "main"}`, "X-Gitlab-Event", "Push Hook", "Idempotency-Key", c.key), c.status)
+const gitLabPush = `{"object_kind": "push", "ref": "refs/heads/main", "before": "a1", "after": "b1"}`
+
+func TestEventsOfGitLabWithATokenDifferByTheirKeys(t *testing.T) {
+	for _, body := range []string{gitLabPush, `{"ref": "main"}`} { // the second is from a custom template
+		w := callable(t)
+		for _, c := range []struct {
+			key    string
+			status int
+		}{{"a", 201}, {"b", 201}, {"a", 200}} {
+			answer[api.Called](t, w.as("hook", "POST", deployCall, body, "X-Gitlab-Event", "Push Hook", "Idempotency-Key", c.key), c.status)
+		}
+	}
+}
+
+func TestSignedEventsOfGitLabDifferOnlyByTheirSignedIDs(t *testing.T) {
+	w := signable(t)
+	const signingKey = "0123456789abcdef0123456789abcdef"
+	w.api.cfg.OpenSecret = func(*fsm.View, string, string) (string, error) {
+		return "whsec_" + base64.StdEncoding.EncodeToString([]byte(signingKey)), nil
+	}
+	w.api.rewire()
+	send := func(id string, age time.Duration, header ...string) *httptest.ResponseRecorder {
+		timestamp := strconv.FormatInt(start.Time().Add(-age).Unix(), 10)
+		mac, _ := hex.DecodeString(sign(signingKey, id+"."+timestamp+"."+gitLabPush))
+		return w.call("POST", deployCall, gitLabPush,
+			append(header, "Webhook-Id", id, "Webhook-Timestamp", timestamp, "Webhook-Signature", "v1,"+base64.StdEncoding.EncodeToString(mac))...)
+	}
+	for _, id := range []string{"a", "b"} {
+		answer[api.Called](t, send(id, time.Minute, "X-Gitlab-Event", "Push Hook", "Idempotency-Key", id), 201)
+	}
+	for _, header := range [][]string{nil, {"X-Gitlab-Event", "Push Hook", "Idempotency-Key", "other"}} {
+		if called := answer[api.Called](t, send("a", 0, header...), 200); !called.Repeated {
+			t.Errorf("the response to a repeat with %q is %+v", header, called)
+		}
 	}
 }
 

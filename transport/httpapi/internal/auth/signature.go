@@ -36,6 +36,8 @@ const (
 	HubSignatureHeader = "X-Hub-Signature-256"
 	// gitLabSignatureHeader holds the signatures of GitLab, as the Standard Webhooks specification defines them.
 	gitLabSignatureHeader = "Webhook-Signature"
+	// gitLabIDHeader identifies an event of GitLab. It is signed, and stays the same when the event is sent again.
+	gitLabIDHeader = "Webhook-Id"
 	// signedTimeTolerance is how far the time in a signature of GitLab may be from cluster time.
 	signedTimeTolerance = 5 * time.Minute
 )
@@ -55,7 +57,7 @@ func hubSignatureOf(r *http.Request) []byte {
 }
 
 // hasValidSignature reports whether a request is signed with a secret. It also computes the signature for an empty secret,
-// so that the time reveals little.
+// so that the response time does not reveal whether the job has one.
 func hasValidSignature(r *http.Request, body []byte, secret string, now time.Time) bool {
 	if signature := hubSignatureOf(r); signature != nil {
 		return hmac.Equal(sign([]byte(secret), "", body), signature) && secret != ""
@@ -63,9 +65,17 @@ func hasValidSignature(r *http.Request, body []byte, secret string, now time.Tim
 	key, badKey := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
 	timestamp := r.Header.Get("Webhook-Timestamp")
 	seconds, badTime := strconv.ParseInt(timestamp, 10, 64)
-	want := []byte("v1," + base64.StdEncoding.EncodeToString(sign(key, r.Header.Get("Webhook-Id")+"."+timestamp+".", body)))
+	want := []byte("v1," + base64.StdEncoding.EncodeToString(sign(key, r.Header.Get(gitLabIDHeader)+"."+timestamp+".", body)))
 	matches := slices.ContainsFunc(strings.Fields(r.Header.Get(gitLabSignatureHeader)), func(got string) bool { return hmac.Equal([]byte(got), want) })
 	return matches && len(key) > 0 && cmp.Or(badKey, badTime) == nil && now.Sub(time.Unix(seconds, 0)).Abs() <= signedTimeTolerance
+}
+
+// SignedEventID returns the event ID that the signature of an admitted call covers, or "". GitHub and Gitea sign only the body.
+func SignedEventID(r *http.Request) string {
+	if CallerOf(r).Kind != model.ActorSignature || hubSignatureOf(r) != nil {
+		return ""
+	}
+	return r.Header.Get(gitLabIDHeader)
 }
 
 func sign(key []byte, prefix string, body []byte) []byte {

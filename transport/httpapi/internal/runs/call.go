@@ -29,7 +29,7 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	data, err := io.ReadAll(r.Body)
 	body := parseCallBody(data)
 	body.signed = auth.CallerOf(r).Kind == model.ActorSignature
-	body.git = gitEventOf(r.Header, body, data)
+	body.git = gitEventOf(r, body, data)
 	if err != nil {
 		err = decode.BodyError(err)
 	} else {
@@ -41,8 +41,8 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// refuseCall adds a refused call to the history, because a Git service tells nobody. It responds to an event of such a
-// service with status 200, because GitLab disables a webhook after a few errors. In other cases it returns err.
+// refuseCall adds a refused call to the history, because Git services do not alert anyone to failures. It responds to
+// their events with status 200, because GitLab disables a webhook after a few errors. In other cases it returns err.
 func (a *API) refuseCall(w http.ResponseWriter, r *http.Request, key model.JobKey, body *callBody, err error) error {
 	status, answer, known := respond.AnswerOf(err)
 	if !known || status >= http.StatusInternalServerError || a.Store.Read().Job(key) == nil {

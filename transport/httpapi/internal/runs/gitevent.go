@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 )
 
 const (
@@ -38,7 +39,8 @@ type gitEvent struct {
 
 // gitEventOf returns the event that a call delivers, or nil if it is no event of a Git service. A signature does not cover
 // the header that names the kind, so the body of a signed call takes precedence.
-func gitEventOf(header http.Header, body *callBody, data []byte) *gitEvent {
+func gitEventOf(r *http.Request, body *callBody, data []byte) *gitEvent {
+	header := r.Header
 	gitLab := strings.ReplaceAll(strings.ToLower(strings.TrimSuffix(header.Get("X-Gitlab-Event"), " Hook")), " ", "_")
 	e := &gitEvent{kind: cmp.Or(header.Get("X-Gitea-Event"), header.Get("X-GitHub-Event"), gitLab)}
 	named := body.text(gitLabKindField)
@@ -49,13 +51,17 @@ func gitEventOf(header http.Header, body *callBody, data []byte) *gitEvent {
 		e.kind = model.GitPush
 	case e.kind == "":
 		return nil
-	case gitLab != "" && !body.signed: // a custom template can give different events the same body
-		e.digest = header.Get(IdempotencyHeader)
 	}
 	if e.kind == "tag_push" {
 		e.kind = model.GitPush
 	}
-	e.digest = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%x %s", sha256.Sum256(data), e.digest)))
+	// Different events of GitLab can have the same body, so their IDs tell them apart. An ID counts only if it is signed or the
+	// call has a token, because anyone who has seen a signed call can repeat it with other headers.
+	id := auth.SignedEventID(r)
+	if gitLab != "" && !body.signed {
+		id = header.Get(IdempotencyHeader)
+	}
+	e.digest = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%x %s", sha256.Sum256(data), id)))
 	return e
 }
 
