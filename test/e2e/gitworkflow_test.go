@@ -161,3 +161,50 @@ func TestTheWorkflowForDeployingFromGit(t *testing.T) {
 	b.commit("stages", "jobs/report.hcl", jobIn("", "report", "billing"))
 	b.must("stages", "for stage in test prod test; do rota apply --prune --namespace $stage jobs; done")
 }
+
+func TestPruningWithABranchForEachEnvironment(t *testing.T) {
+	t.Parallel()
+	b := newWorkflowBench(t)
+	const prune = "rota apply --prune --all-namespaces jobs"
+	// edit commits a change of the job's text.
+	edit := func(from, to string) string {
+		return fmt.Sprintf("sed -i s/%s/%s/ jobs/*; git commit -qam %[2]s; ", from, to)
+	}
+	bothPass := func() {
+		t.Helper()
+		b.must("ours", "for branch in staging main; do git checkout -q $branch; "+prune+"; done")
+	}
+	wantRefusal := func(script, other string) {
+		t.Helper()
+		out, code := b.shell("ours", script+prune, b.admin...)
+		if code != 2 || !strings.Contains(out, other+"/report (") || !strings.Contains(out, "--allow-copies-in") {
+			t.Fatalf("%s: exit code %d, want a refusal because of %s:\n%s", script, code, other, out)
+		}
+	}
+	b.commit("ours", "jobs/report.hcl", jobIn("prod", "report", "billing"))
+	b.must("ours", "git branch -M main; "+prune+"; git checkout -qb staging; "+edit("prod", "staging"))
+	bothPass()
+
+	// A change and a new job are promoted to production, and a fix is merged back.
+	b.must("ours", "git checkout -q staging; "+edit("true", "date"))
+	b.commit("ours", "jobs/new.hcl", jobIn("staging", "new", "billing"))
+	b.must("ours", prune+"; git checkout -q main; git merge -q --no-ff -m promote staging; "+edit("staging", "prod"))
+	bothPass()
+	b.must("ours", edit("date", "id")+prune+"; git checkout -q staging; git merge -q --no-ff -m fix main; "+edit("prod", "staging"))
+	bothPass()
+	b.must("ours", "git rm -q jobs/new.hcl; git commit -qm remove; "+prune)
+
+	// CI has only remote branches, and checks a pull request in a merge commit.
+	b.must(".", "git init -q ci; cd ci; git remote add origin ../ours; git fetch -q origin; git checkout -q origin/staging; "+prune)
+	b.must("ours", "git checkout -qb move; "+edit("prod", "shop")+"git checkout -q --detach main; git merge -q --no-ff -m request move")
+	wantRefusal("", "prod")
+
+	// Old feature branches do not hide a move, even if the job was last applied from one of them.
+	b.must("ours", "git checkout -q main; git branch stale; git checkout -qb feature; "+edit("billing", "www")+prune)
+	wantRefusal("git checkout -q main; git merge -q --no-ff -m feature feature; sed -i s/prod/shop/ jobs/*; ", "prod")
+	wantRefusal("git commit -qam move; ", "prod")
+	wantRefusal("rota apply jobs; ", "prod")
+	b.must("ours", prune+" --allow-copies-in prod; rota delete --namespace prod report")
+	bothPass()
+	wantRefusal("git checkout -q staging; git branch stale-staging; "+edit("staging", "test"), "staging")
+}

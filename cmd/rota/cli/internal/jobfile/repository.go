@@ -29,11 +29,13 @@ type Repository struct {
 	loaded map[string]bool
 	// others maps the name of a job to the tracked files that declare it and were not read. It is filled on first use.
 	others map[string][]string
+	// declared holds the jobs of each commit that was searched.
+	declared map[string]map[model.JobKey]bool
 	// results holds the output of each search.
 	results map[string]string
 }
 
-// Repositories returns the working tree of each job, in the order of the jobs. It has nil for a job outside of any.
+// Repositories returns the working tree of each job, in the order of the jobs. The entry is nil for a job that is in no working tree.
 func (f *File) Repositories() []*Repository {
 	byRoot, byFile := map[string]*Repository{}, map[string]*Repository{}
 	for _, source := range f.read {
@@ -42,7 +44,7 @@ func (f *File) Repositories() []*Repository {
 			continue
 		}
 		if byRoot[root] == nil {
-			byRoot[root] = &Repository{root: root, loaded: map[string]bool{}, results: map[string]string{}}
+			byRoot[root] = &Repository{root: root, loaded: map[string]bool{}, declared: map[string]map[model.JobKey]bool{}, results: map[string]string{}}
 		}
 		byRoot[root].loaded[path], byFile[source.File()] = true, byRoot[root]
 	}
@@ -60,35 +62,53 @@ type Origin int
 const (
 	// Unknown means that there is no evidence either way.
 	Unknown Origin = iota
-	// Here means that the job came from the repository, and that none of its other files declares the job now.
+	// Here means that the job came from the repository, and that no other file or branch is known to own it.
 	Here
-	// Elsewhere means that the job came from another repository, or that another file declares it.
+	// Elsewhere means that the job came from another repository, or that another file or branch owns it.
 	Elsewhere
 	// Truncated means that the clone is shallow, and lacks the history that would decide.
 	Truncated
 )
 
-// OriginOf reports where a job that is not in the loaded files came from. commit is the one in its history.
-func (r *Repository) OriginOf(ctx context.Context, job model.JobKey, commit string) (Origin, error) {
+// OriginOf reports where a job that is not in the loaded files came from. recorded is the commit in its history. named
+// is false if its text leaves the namespace to a flag or a variable.
+func (r *Repository) OriginOf(ctx context.Context, job model.JobKey, recorded string, named bool) (Origin, error) {
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
 	defer cancel()
 	declared, err := r.declaresElsewhere(ctx, job)
 	if err != nil || declared {
 		return Elsewhere, err
 	}
-	hash := commitHash().FindStringSubmatch(commit)
-	if hash == nil {
-		return r.originOfExport(ctx, job)
+	origin, commit, err := r.findCommit(ctx, job, recorded)
+	if err != nil || origin != Here {
+		return origin, err
 	}
-	found, err := r.search(ctx, "rev-parse", "--quiet", "--verify", hash[1]+"^{commit}")
-	if err != nil || found != "" {
-		return Here, err
+	if !named {
+		job.Namespace = ""
+	}
+	owned, err := r.belongsToAnotherBranch(ctx, job, commit)
+	if owned {
+		return Elsewhere, err
+	}
+	return Here, err
+}
+
+// findCommit reports whether a job was applied from any branch of the repository, and returns the full hash of its commit, if it has one.
+func (r *Repository) findCommit(ctx context.Context, job model.JobKey, recorded string) (_ Origin, commit string, _ error) {
+	hash := commitHash().FindStringSubmatch(recorded)
+	if hash == nil {
+		origin, err := r.originOfExport(ctx, job)
+		return origin, "", err
+	}
+	commit, err := r.search(ctx, "rev-parse", "--quiet", "--verify", hash[1]+"^{commit}")
+	if err != nil || commit != "" {
+		return Here, commit, err
 	}
 	shallow, err := r.search(ctx, "rev-parse", "--is-shallow-repository")
 	if shallow == "true" {
-		return Truncated, err
+		return Truncated, "", err
 	}
-	return Elsewhere, err
+	return Elsewhere, "", err
 }
 
 // originOfExport decides about a job without a commit, such as one that was exported and has not changed since. It came

@@ -10,9 +10,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
+const allowCopies = "If both copies should run, for example one from each branch, add --allow-copies-in with the other namespace"
+
 // checkMoves refuses a prune that would leave a job running in the namespace from which the files have moved it. keys
-// lists all jobs of the cluster. If Git cannot tell where a job came from, it adds a warning instead, if warn is set.
-func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobfile.File, keys []model.JobKey, warn bool) error {
+// lists all jobs of the cluster. If Git cannot tell where a job came from, it adds a warning instead, but only with --all-namespaces.
+func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobfile.File, keys []model.JobKey, flags *pruneFlags) error {
 	body, byName := file.BodyWithSources(), map[string]int{}
 	for i := range body.Jobs {
 		byName[body.Jobs[i].Name] = i
@@ -20,7 +22,7 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 	wanted, stored, deleted := model.KeysOf(body.Jobs), setOf(keys), setOf(s.jobs)
 	namesakes, err := readJobs(ctx, client, slices.DeleteFunc(slices.Clone(keys), func(key model.JobKey) bool {
 		_, named := byName[key.Name]
-		return !named || wanted[key] || deleted[key]
+		return !named || wanted[key] || deleted[key] || slices.Contains(flags.allowCopiesIn, key.Namespace)
 	}))
 	if err != nil {
 		return err
@@ -33,10 +35,10 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 		if repos[at] != nil {
 			origin, sameFile, err = originOf(ctx, client, repos[at], old.Key(), body.Sources[at])
 			if err != nil && (alike || sameFile) {
-				return fmt.Errorf("--prune cannot tell whether job %s was moved to %s: %w; nothing was changed", old.Key(), twin.Key(), err)
+				return fmt.Errorf("--prune cannot tell whether job %s was moved to %s: %w; nothing was changed. %s", old.Key(), twin.Key(), err, allowCopies)
 			}
 		}
-		if origin == jobfile.Here || origin == jobfile.Truncated && (alike || sameFile) || origin == jobfile.Unknown && warn && alike && !stored[twin.Key()] {
+		if origin == jobfile.Here || origin == jobfile.Truncated && (alike || sameFile) || origin == jobfile.Unknown && flags.allNamespaces && alike && !stored[twin.Key()] {
 			found[origin] = append(found[origin], fmt.Sprintf("%s/%s (%s in the files)", old.Namespace, old.Name, twin.Key()))
 		}
 	}
@@ -45,15 +47,16 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 
 func (s *surplus) reportMoves(found map[jobfile.Origin][]string) error {
 	if moved := found[jobfile.Here]; moved != nil {
-		return jobfile.Bad(fmt.Errorf(`these jobs came from this repository, and would keep running in their old namespaces, which --prune does not cover: %s; `+
-			`nothing was changed. Remove them with "rota delete", or declare them in the files too`, listProblems(moved)))
+		return jobfile.Bad(fmt.Errorf(`these jobs came from this repository, and would keep running in namespaces that --prune does not cover: %s; `+
+			`nothing was changed. %s. If the jobs were moved, remove the old copies with "rota delete"`, listProblems(moved), allowCopies))
 	}
 	if unclear := found[jobfile.Truncated]; unclear != nil {
 		return jobfile.Bad(fmt.Errorf(`--prune cannot tell in a shallow clone whether these jobs were moved to another namespace, and would run twice: %s; `+
-			`nothing was changed. Fetch the history with "git fetch --unshallow", or with "fetch-depth: 0" in GitHub Actions`, listProblems(unclear)))
+			`nothing was changed. Fetch the history with "git fetch --unshallow", or with "fetch-depth: 0" in GitHub Actions. %s`, listProblems(unclear), allowCopies))
 	}
 	if similar := found[jobfile.Unknown]; similar != nil {
-		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(similar))
+		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+
+			listProblems(similar)+". "+allowCopies)
 	}
 	return nil
 }
@@ -69,7 +72,7 @@ func originOf(ctx context.Context, client *api.Client, repo *jobfile.Repository,
 	if err != nil || !jobfile.NamesNamespace(applied.Text) && !jobfile.NamesNamespace(namesake.Text) {
 		return jobfile.Unknown, false, err
 	}
-	origin, err := repo.OriginOf(ctx, old, applied.Commit)
+	origin, err := repo.OriginOf(ctx, old, applied.Commit, applied.Form == api.FormSpec || jobfile.NamesNamespace(applied.Text))
 	if err != nil {
 		origin = jobfile.Unknown
 	}

@@ -35,12 +35,15 @@ func PruneKinds() []string {
 type pruneFlags struct {
 	on, allNamespaces bool
 	kinds             []string
+	// allowCopiesIn lists the namespaces whose jobs are never treated as the old copies of moved jobs.
+	allowCopiesIn []string
 }
 
 func (p *pruneFlags) add(cmd *cobra.Command, usage string) {
 	cmd.Flags().BoolVar(&p.on, "prune", false, usage)
 	cmd.Flags().BoolVar(&p.allNamespaces, "all-namespaces", false, "with --prune: cover every namespace that the files use, not only --namespace")
 	cmd.Flags().StringSliceVar(&p.kinds, "prune-kinds", []string{pruneJobs}, "with --prune: the `KINDS` to cover: "+strings.Join(PruneKinds(), ", "))
+	cmd.Flags().StringSliceVar(&p.allowCopiesIn, "allow-copies-in", nil, "with --prune: do not treat jobs of the same name in these `NAMESPACES` as moved")
 }
 
 func (p *pruneFlags) covers(kind string) bool {
@@ -50,8 +53,8 @@ func (p *pruneFlags) covers(kind string) bool {
 // check refuses flags that contradict each other.
 func (p *pruneFlags) check(cmd *cobra.Command, namespace string) error {
 	switch {
-	case !p.on && (p.allNamespaces || cmd.Flags().Changed("prune-kinds")):
-		return app.Usagef(cmd, "--all-namespaces and --prune-kinds require --prune")
+	case !p.on && (p.allNamespaces || cmd.Flags().Changed("prune-kinds") || len(p.allowCopiesIn) > 0):
+		return app.Usagef(cmd, "--allow-copies-in, --all-namespaces and --prune-kinds require --prune")
 	case p.on && namespace == api.AllNamespaces:
 		return app.Usagef(cmd, "--prune cannot be used with --namespace %q: name one namespace, or use --all-namespaces for those of the files", namespace)
 	}
@@ -105,7 +108,7 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 		namespaces, listed = body.Namespaces(), api.AllNamespaces
 	}
 	if flags.covers(pruneJobs) {
-		if err := s.findJobs(ctx, client, file, listed); err != nil {
+		if err := s.findJobs(ctx, client, file, listed, flags); err != nil {
 			return s, err
 		}
 		if err := checkPrunedJobs(ctx, client, file, s.jobs); err != nil {
@@ -123,7 +126,7 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 
 // findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It spares a namespace in which the
 // files have no job, because its jobs probably come from other files.
-func (s *surplus) findJobs(ctx context.Context, client *api.Client, file *jobfile.File, namespace string) error {
+func (s *surplus) findJobs(ctx context.Context, client *api.Client, file *jobfile.File, namespace string, flags *pruneFlags) error {
 	keys, err := jobKeys(ctx, client, api.AllNamespaces)
 	if err != nil {
 		return err
@@ -139,7 +142,7 @@ func (s *surplus) findJobs(ctx context.Context, client *api.Client, file *jobfil
 			s.jobs = append(s.jobs, key)
 		}
 	}
-	return s.checkMoves(ctx, client, file, keys, namespace == api.AllNamespaces)
+	return s.checkMoves(ctx, client, file, keys, flags)
 }
 
 // noteSpared names the namespaces that were not pruned. That is no warning, because it is normal in a shared cluster.
