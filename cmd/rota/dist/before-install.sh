@@ -85,7 +85,7 @@ if [ "$agent_format" = "$min_format" ] && ! is_worker; then
   format=$(number format "$program" --context none settings)
   if [ -z "$format" ]; then # The agent does not respond, so only its hold is known.
     data_dir=$(setting data_dir)
-    format=$(grep -Eos '[0-9]+' "${data_dir:-/var/lib/rota}/format-hold" || true)
+    format=$(sed -n 's/^[[:space:]]*\([0-9][0-9]*\)[[:space:]]*$/\1/p' "${data_dir:-/var/lib/rota}/format-hold" 2>/dev/null || true)
   fi
   if is_old "$format"; then
     refuse "the running agent is version $min_version, but its cluster still writes log format $format, and rota $version needs format $min_format.
