@@ -30,9 +30,13 @@ type (
 	Copy = logs.Copy
 	// WorkerLogs is a worker's side of the connections over which servers read its logs.
 	WorkerLogs = logs.WorkerLogs
-	// Processors is the part of the processors that readers share.
+	// Processors limits the processor time that read requests use.
 	Processors = limits.Processors
 )
+
+// MaxForwardedStreams is the number of streams of task output and agent logs that a node serves at once. The API refuses
+// further requests, so a forwarder with this many connections never makes one wait.
+const MaxForwardedStreams = limits.MaxLogs + limits.MaxMonitors
 
 // NewProcessors returns the Processors of a [WorkerLogs].
 func NewProcessors() *Processors { return limits.NewProcessors() }

@@ -51,8 +51,7 @@ func (a *Agent) handler() http.Handler {
 	})
 	toNode := transport.NewForwarder(transport.ForwarderConfig{
 		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Gone: a.isSilent, Lost: a.isLost,
-		MaxConnsPerHost: 256 + 16, // the API's limits on output and on agents' logs, which refuse a request instead of letting it wait
-		Link:            link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
+		MaxConnsPerHost: httpapi.MaxForwardedStreams, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()
