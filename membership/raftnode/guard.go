@@ -52,7 +52,7 @@ type guard struct {
 
 type write struct {
 	start time.Time
-	// ticks and starvedTicks count the watchdog's ticks that were on time and late.
+	// ticks and starvedTicks count the watchdog's ticks that were on time and late, respectively.
 	ticks, starvedTicks int
 }
 

@@ -31,8 +31,8 @@ func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 	req.Argv, req.Env, req.Dir = []string{proc.Podman}, environ(env), ""
 }
 
-// pullPolicy returns the policy for a container. By default, an image whose name stands for its newest version is
-// pulled if the registry has another one.
+// pullPolicy returns the policy for a container. By default, an image whose name refers to its newest version is
+// pulled if the registry has a different one.
 func pullPolicy(c *model.Container) string {
 	_, version, hasVersion := strings.Cut(path.Base(c.Image), ":") // a tag or a digest
 	builtOnNode := strings.HasPrefix(c.Image, "localhost/")

@@ -100,7 +100,7 @@ func (e *explanation) showsWaitingCall(rt *model.RunTask) bool {
 	return false
 }
 
-// suggestDecision says how to decide about an approval, or that nobody can.
+// suggestDecision explains how to approve or reject a task, or reports that nobody can.
 func (e *explanation) suggestDecision(r *model.Run, task string) {
 	missing := needs.MissingApprovers(e.state.View, e.state.Now, e.state.SignInGroups, r, task)
 	if missing == nil {

@@ -36,7 +36,7 @@ type multiplied struct {
 	// The payload has this many pieces of this many bytes.
 	pieces, bytes int
 
-	// These texts stand in a file of their own, before the jobs, and in each job, task, defaults block and template.
+	// These texts are placed in a file of their own, before the jobs, and in each job, task, defaults block and template.
 	shared, top, job, task, defaults, template string
 	files                                      map[string]string
 }

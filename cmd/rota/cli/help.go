@@ -35,7 +35,7 @@ func definition(line string) (term, description string, ok bool) {
 	return "", "", false
 }
 
-// switchValue hides the method IsBoolFlag of a value, because of which pflag prints "[=true|false]" after a flag.
+// switchValue hides the IsBoolFlag method of a value, which makes pflag print "[=true|false]" after a flag.
 type switchValue struct{ pflag.Value }
 
 // ShortenSwitches makes the usage of a command show its boolean flags without a value. Call it only after parsing.

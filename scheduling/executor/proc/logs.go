@@ -130,7 +130,7 @@ func (l Logs) Follow(ctx context.Context, s Stream, offset int64, ended func() b
 	}
 }
 
-// Throttle runs a read when the process can afford it.
+// Throttle runs a read when the process has capacity for it.
 type Throttle func(ctx context.Context, read func() error) error
 
 // Unthrottled is the Throttle that runs each read at once.

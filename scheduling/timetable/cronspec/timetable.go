@@ -140,7 +140,7 @@ func (t Timetable) FirstRunTimes(r model.Range) (times []model.Time) {
 	return times
 }
 
-// RunTimeOfDate returns the run.time for which a date stands. start is the beginning of that day, and times are the
+// RunTimeOfDate returns the run.time that a date refers to. start is the beginning of that day, and times are the
 // job's first two times in it.
 func RunTimeOfDate(job model.JobKey, start model.Time, times []model.Time) (model.Time, error) {
 	if len(times) > 1 && times[0] != start {

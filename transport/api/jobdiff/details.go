@@ -22,7 +22,7 @@ const (
 	contextLines = 2
 	// shortValue is the length up to which two values are easy to compare on one line.
 	shortValue = 80
-	// maxCommonStart is the number of bytes with which a removed and an added line may begin alike before that part is shortened.
+	// maxCommonStart is the length in bytes above which the common prefix of a removed and an added line is shortened.
 	maxCommonStart = 400
 )
 
@@ -55,7 +55,7 @@ func Details(c api.SpecChange) []DetailLine {
 	return details
 }
 
-// shortenCommonStarts pairs each removed line with the line that replaces it, and omits most of a long start that both have.
+// shortenCommonStarts pairs each removed line with the line that replaces it, and omits most of a long common prefix.
 // A reader, or an output that cuts long lines, would otherwise miss the change.
 func shortenCommonStarts(details []DetailLine) {
 	var removed []*DetailLine

@@ -11,10 +11,10 @@ import (
 // Limits of the list in a refusal.
 const (
 	namedTokens  = 100
-	namedWorkers = 10 // of each token
+	namedWorkers = 10 // workers listed for each token
 )
 
-// revokesTokens decides whether a restore revokes the tokens that only the backup knows. The cluster cannot tell which of
+// revokesTokens decides whether a restore revokes the tokens that exist only in the backup. The cluster cannot tell which of
 // them were revoked after the backup, so it returns an error if there are any and opt makes no choice. pin is the result
 // of Config.OpensPin.
 func revokesTokens(settings *model.Settings, opt model.RestoreOptions, tried *model.RestoreResult, pin string) (bool, error) {

@@ -1,6 +1,6 @@
 // Package formathold reads and writes the file with which an operator keeps a node from announcing a newer log format.
 //
-// The file lies in the data directory and contains the number of the held format. From log format 12 on, the agent also
+// The file is in the data directory and contains the number of the held format. From log format 12 on, the agent also
 // records in it which format its data has, so that an older program refuses a reload or a start. The two facts share a
 // file because version 0.6.0 checks no other one: it refuses any text but a number, and quotes that text. The functions
 // of this package may be called concurrently.
@@ -40,7 +40,7 @@ const firstRecorded = 12
 // recordText follows the held format, if there is one. Together they must fit into maxBytes.
 const recordText = "keep this file: log format %d needs a newer version of rota"
 
-// content is what the file says. A format is 0 if the file does not name it.
+// content is the parsed file. A format is 0 if the file does not name it.
 type content struct{ held, data int }
 
 func read(dataDir string) (c content, err error) {

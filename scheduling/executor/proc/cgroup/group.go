@@ -19,14 +19,14 @@ import (
 type Group struct {
 	limits Limits
 	slots  *slots
-	slot   *slot     // a group that is used again; nil: one of its own
-	dirs   []string  // the first one is that by which it is tracked
-	enter  []Passage // version 1, by thread
-	fd     int       // version 2, by clone3; -1: none; the slot's, if there is one
-	memory string    // the directory whose limit it is; empty: none
+	slot   *slot     // the reusable cgroup, or nil for a dedicated one
+	dirs   []string  // the first directory is used to track the group
+	enter  []Passage // in version 1, how a thread enters the group
+	fd     int       // in version 2, the descriptor for clone3, or -1; it belongs to the slot, if there is one
+	memory string    // the directory that has the memory limit, or ""
 	pids   string
 	nested *nestedOOM // nil unless the attempt may create groups of version 1 below its own
-	pidsV1 bool       // its limit still holds a place for the thread that forks
+	pidsV1 bool       // the process limit still includes the thread that forks
 }
 
 // open lets processes be born in a version 2 directory of the group.

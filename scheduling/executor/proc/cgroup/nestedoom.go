@@ -20,7 +20,7 @@ const sampleEvery = 50 * time.Millisecond
 //
 //   - The kernel reports a reached limit to its group and to all groups below it. A report that the attempt's group gets
 //     and its parent does not is therefore about the attempt's own limit, and the victim is one of its processes.
-//   - At any other limit, the victim may belong to anyone. Only the counters tell, so they are read while they exist.
+//   - At any other limit, the victim may belong to anyone. Only the counters identify it, so they are read while they exist.
 //
 // The methods do nothing if the receiver is nil.
 type nestedOOM struct {

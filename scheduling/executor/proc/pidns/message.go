@@ -48,7 +48,7 @@ type Message struct {
 	Status syscall.WaitStatus `json:",omitempty"`
 	// Errno is from the fork or the exec of the program, or 0. Failed only.
 	Errno syscall.Errno `json:",omitempty"`
-	// Text says what failed, if Errno is 0, or (Started) what did not matter, or (Ended) is a note for the result.
+	// Text describes the failure if Errno is 0. For Started, it describes a harmless failure. For Ended, it is a note for the result.
 	Text string `json:",omitempty"`
 }
 

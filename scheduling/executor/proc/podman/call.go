@@ -108,7 +108,7 @@ func (m *monitor) wait(pid int, pause time.Duration, act func() (giveUp bool)) s
 	}
 }
 
-// sleep waits for a pause, the end of a child, or a reason to stop. Once the attempt is to end, the pause is pollPause.
+// sleep waits for a pause, the end of a child, or a reason to stop. Once the attempt must end, the pause is pollPause.
 func (m *monitor) sleep(pause time.Duration) {
 	orphaned := m.orphaned
 	if m.stopped {

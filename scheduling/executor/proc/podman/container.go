@@ -19,7 +19,7 @@ type Container struct {
 	// Dir and User are those in the container.
 	Dir  string `json:"dir,omitempty"`
 	User string `json:"user,omitempty"`
-	// Volumes, Network and Pull are as podman takes them, except for PullNewer.
+	// Volumes, Network and Pull are passed to podman unchanged, except for PullNewer.
 	Volumes []string `json:"volumes,omitempty"`
 	Network string   `json:"network,omitempty"`
 	Pull    string   `json:"pull,omitempty"`

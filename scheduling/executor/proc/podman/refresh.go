@@ -13,8 +13,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// PullNewer is the policy for an image whose name stands for its newest version. Unlike podman's policy of that name, it
-// limits how often and how long the registry is asked.
+// PullNewer is the policy for an image whose name refers to its newest version. Unlike podman's policy of that name, it
+// limits how often and how long the registry is queried.
 const PullNewer = "newer"
 
 const (
@@ -65,7 +65,7 @@ func (m *monitor) refresh() (note string) {
 func (m *monitor) pullIfPresent() error {
 	image := m.Container.Image
 	names, _ := m.call(call{args: []string{"image", "inspect", "--format={{.RepoTags}}", "--", image}, stoppable: true})
-	if names == "" || strings.Contains(names, "localhost/"+strings.TrimSuffix(image, ":latest")+":latest") { // or it was built on the node
+	if names == "" || strings.Contains(names, "localhost/"+strings.TrimSuffix(image, ":latest")+":latest") { // the image is missing, or was built on the node
 		return nil
 	}
 	began, timedOut := time.Now(), false

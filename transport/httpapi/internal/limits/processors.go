@@ -25,7 +25,7 @@ type Processors struct {
 	mu     sync.Mutex
 	busy   int // turns in progress that have not lapsed
 	queues map[reader]*readerQueue
-	// overdue counts the lapsed turns of each route that are still computing. A route gets no turn while it has size of them.
+	// overdue counts the lapsed turns of each route that are still computing. A route gets no turn while this count is at least size.
 	overdue map[string]int
 	// fairUse is the time that a queue would have used if it had always had its share. A new queue begins with it.
 	fairUse time.Duration
@@ -37,7 +37,7 @@ type reader struct{ caller, route string }
 type readerQueue struct {
 	used    time.Duration
 	waiting []chan struct{}
-	users   int // turns that are awaited or in progress
+	users   int // turns that are waiting or in progress
 }
 
 // NewProcessors returns the readers' share of this process: half of its processors, and at least one.

@@ -15,12 +15,12 @@ type request struct {
 
 type requestKey struct{}
 
-// Admit returns the context of a request whose work is to share the processors.
+// Admit returns the context of a request whose work must share the processors.
 func (p *Processors) Admit(ctx context.Context, caller, route string) context.Context {
 	return context.WithValue(ctx, requestKey{}, &request{processors: p, reader: reader{caller, route}})
 }
 
-// AsRoute returns a context whose turns wait in the queue of another route, for work that would slow down the rest of its own.
+// AsRoute returns a context whose turns wait in the queue of another route, for work that would slow down other requests of its own route.
 func AsRoute(ctx context.Context, route string) context.Context {
 	if r, ok := ctx.Value(requestKey{}).(*request); ok {
 		return r.processors.Admit(ctx, r.reader.caller, route)

@@ -48,7 +48,7 @@ func (s sender) servePart(w http.ResponseWriter, r *http.Request, ref model.Atte
 	if err != nil {
 		return err
 	}
-	resume := limits.Pause(r.Context()) // the supervisor may be asked
+	resume := limits.Pause(r.Context()) // this may wait for the supervisor
 	setMissing(w, s.missing(r, ref, false))
 	resume()
 	return sendParts(w, l, s.label(), parts...)

@@ -29,7 +29,7 @@ const (
 //
 // If the connection fails or the worker violates the protocol, the error wraps pipeline.ErrNodeGone.
 type workerSource struct {
-	ctx      context.Context // of the request
+	ctx      context.Context // the request's context
 	conn     net.Conn
 	runIndex uint64
 	// failed is set when the connection can no longer be used.

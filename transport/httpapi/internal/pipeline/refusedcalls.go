@@ -46,7 +46,7 @@ func (a *Pipeline) IsNews(note *fsm.NoteRefusedCall) bool {
 }
 
 // noteWrongSignature records that a call to a job with a call trigger had a wrong signature. Anybody can send such calls,
-// so a node records only one at a time, and only if it is news.
+// so a node records only one at a time, and only if [Pipeline.IsNews] accepts it.
 func (a *Pipeline) noteWrongSignature(r *http.Request) {
 	key, err := decode.JobKeyOf(r)
 	v := a.Store.Read()

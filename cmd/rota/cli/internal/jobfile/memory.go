@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// The limits of the decoder keep what it makes of files with smallFilesTokens below decodeMemory. By default, Go would
-	// allow as much again for garbage.
+	// The limits of the decoder keep its memory use below decodeMemory for files with smallFilesTokens. By default, Go would
+	// allow the same amount again for garbage.
 	smallFilesTokens = 500_000
 	decodeMemory     = 190 << 20
 )

@@ -132,7 +132,7 @@ func pausesNote(r *model.RestoreResult) (text string) {
 	return text
 }
 
-// tokensNote describes what has become of the backup's tokens.
+// tokensNote describes what the restore did with the backup's tokens.
 func tokensNote(r *model.RestoreResult) (text string) {
 	if r.RestoredTokens > 0 {
 		text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", render.Count(r.RestoredTokens, "token"))

@@ -62,7 +62,7 @@ read, the stream reports how many were dropped.`,
 	return cmd
 }
 
-// followLog prints and closes a log. If the log of a named node breaks off, it continues through any server that responds.
+// followLog prints and closes a log. If the log of a named node is interrupted, it continues through any server that responds.
 // Without a name, another server would send its own log instead.
 func followLog(cmd *cobra.Command, client *api.Client, q api.MonitorQuery, log io.ReadCloser) error {
 	for {
@@ -76,7 +76,7 @@ func followLog(cmd *cobra.Command, client *api.Client, q api.MonitorQuery, log i
 		if log, err = client.Monitor(cmd.Context(), q); err != nil {
 			return fmt.Errorf("%w; then: %w", ended, err)
 		}
-		fmt.Fprintf(cmd.ErrOrStderr(), "The stream broke off, and continues through %s. Lines may be missing here.\n", client.Addr())
+		fmt.Fprintf(cmd.ErrOrStderr(), "The stream was interrupted, and continues through %s. Lines may be missing here.\n", client.Addr())
 	}
 }
 
