@@ -77,14 +77,14 @@ func TestAnApprovalCoversOnlyItsHosts(t *testing.T) {
 	admin := func(args string, texts ...string) string {
 		return strings.TrimSpace(f.rota("", "", words(args), 0, texts...).Stdout)
 	}
-	f.rota("", guardedJobs(dir, "group:suport", "old"), words("apply -"), 0)
+	f.rota("", guardedJobs(dir, "group:helpdesk", "old"), words("apply -"), 0)
 	kim := f.token("kim --role viewer --group support")
 	admin("node label web1 new=yes")
 	admin("node label web3 old=yes")
 
 	id := admin("run restart -q")
 	f.await("status "+id, "Hosts that task confirm covers: 1 (web3)")
-	f.await("why restart", "Nobody can approve task confirm", "group:suport", "rota cancel "+id)
+	f.await("why restart", "Nobody can approve task confirm", "group:helpdesk", "rota cancel "+id)
 	f.await("health", "nobody can approve task confirm of job restart")
 	f.rota("", guardedJobs(dir, "group:support", "new"), words("apply -"), 0)
 	admin("cancel " + id)
