@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"maps"
@@ -140,7 +139,7 @@ func paramsIn(line string, spec *model.JobSpec) (map[string]string, error) {
 	for i := range spec.Params {
 		name := spec.Params[i].Name
 		if raw := fields[name]; raw != nil && string(raw) != "null" {
-			if bytes.HasPrefix(raw, []byte(`"`)) && !jsontext.Value(raw).IsValid() { // decoding would replace the invalid parts
+			if bytes.HasPrefix(raw, []byte(`"`)) && !raw.IsValid() { // decoding would replace the invalid parts
 				return nil, fmt.Errorf("has a value for %s that is not UTF-8", name)
 			}
 			text := string(raw)

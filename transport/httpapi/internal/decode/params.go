@@ -3,7 +3,6 @@ package decode
 import (
 	"bytes"
 	"encoding/json"
-	"encoding/json/jsontext"
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -31,7 +30,7 @@ func Params(values map[string]json.RawMessage) (map[string]string, error) {
 		}
 		switch v := value.(type) {
 		case string:
-			if !jsontext.Value(raw).IsValid() { // decoding has replaced invalid bytes and unpaired surrogates
+			if !raw.IsValid() { // decoding has replaced invalid bytes and unpaired surrogates
 				return nil, respond.BadRequest("params: %q is not UTF-8: convert it, for example with iconv", name)
 			}
 			params[name] = v
