@@ -384,3 +384,30 @@ func TestIndexesAfterRestore(t *testing.T) {
 		t.Errorf("job %+v at index %d", job, l.store.Index())
 	}
 }
+
+func TestARestoreRevivesNoCancelledRun(t *testing.T) {
+	l := founded(t)
+	job := spec("a", 0)
+	job.History.Runs = 1
+	l.put(job)
+	l.put(spec("deleted", 0))
+	jobs := map[string]string{"gone": "a", "cancelled": "a", "kept": "a", "lost": "deleted"}
+	for _, id := range []string{"gone", "cancelled", "kept", "lost"} {
+		l.must(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key(jobs[id]), NotBefore: l.now.Add(model.Day)})
+	}
+	data := l.backedUp()
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: "gone"})
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: "cancelled"})
+	l.must(model.OpDeleteJob, DeleteJob{At: l.now, Job: key("deleted")})
+	if l.view().Run("gone") != nil {
+		t.Fatal("the first cancelled run is still in memory")
+	}
+	l.mustRestore(data, model.RestoreOptions{Force: true})
+	var delayed []string
+	for r := range l.view().AllDelayedRuns() {
+		delayed = append(delayed, r.ID)
+	}
+	if fmt.Sprint(delayed) != "[kept lost]" {
+		t.Errorf("the delayed runs are %v", delayed)
+	}
+}

@@ -492,6 +492,9 @@ func (s *restoration) endRuns() {
 		if r.NotBefore <= s.cmd.At && !s.cmd.CatchUp {
 			s.endRun(r, "it became due after the backup of "+s.result.CreatedAt.String()+" was made, and may have run since")
 			s.result.Ended++
+		} else if s.hasEndedSince(r) {
+			s.endRun(r, "it ended after the backup of "+s.result.CreatedAt.String()+" was made")
+			s.result.Ended++
 		}
 	}
 	for j := range s.change.Jobs(model.JobKey{}) {
@@ -500,6 +503,20 @@ func (s *restoration) endRuns() {
 			s.result.Jobs--
 		}
 	}
+}
+
+// hasEndedSince reports whether this cluster has cancelled or finished a delayed run of the backup. A run that was lost with its job,
+// or through another restore, comes back.
+func (s *restoration) hasEndedSince(r *model.Run) bool {
+	job := s.own.Job(r.JobKey())
+	if job == nil || job.Deleting || job.CreateIndex > r.CreateIndex || isNextRepeat(r) || !s.own.supports(model.FeatureRestoredUndone) ||
+		s.settings == nil || s.settings.Cluster != s.own.Settings().Cluster {
+		return false
+	}
+	if own := s.own.Run(r.ID); own != nil {
+		return own.State.Ended() || own.Opened
+	}
+	return job.RestoredAt < r.CreatedAt // it has left memory
 }
 
 // endRun cancels a run and what is left of it. Nothing follows from that, neither a
