@@ -157,6 +157,9 @@ func TestTheWorkflowForDeployingFromGit(t *testing.T) {
 	b.want("drift", true)
 	b.must(".", "rota job --namespace team invoice; rota job --namespace neighbours invoice")
 
+	b.commit("ours", "jobs/invoice.hcl", jobIn("billing", "bill", "billing"))
+	b.want("drift", false, "does not cover: shop/invoice (billing/bill in the files);")
+
 	// One file may be applied to several namespaces.
 	b.commit("stages", "jobs/report.hcl", jobIn("", "report", "billing"))
 	b.must("stages", "for stage in test prod test; do rota apply --prune --namespace $stage jobs; done")

@@ -31,7 +31,7 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 	for i := range namesakes {
 		old, at := namesakes[i].Spec, byName[namesakes[i].Name]
 		twin := &body.Jobs[at]
-		alike, origin, sameFile := slices.EqualFunc(twin.Tasks, old.Tasks, sameWork), jobfile.Unknown, false
+		alike, origin, sameFile := workOf(twin) == workOf(old), jobfile.Unknown, false
 		if repos[at] != nil {
 			origin, sameFile, err = originOf(ctx, client, repos[at], old.Key(), body.Sources[at])
 			if err != nil && (alike || sameFile) {
@@ -42,7 +42,45 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 			found[origin] = append(found[origin], fmt.Sprintf("%s/%s (%s in the files)", old.Namespace, old.Name, twin.Key()))
 		}
 	}
+	renamed, err := findRenamed(ctx, client, file, keys, flags)
+	if err != nil {
+		return err
+	}
+	found[jobfile.Here] = append(found[jobfile.Here], renamed...)
 	return s.reportMoves(found)
+}
+
+// findRenamed lists the jobs of this repository that a new job of the files replaces under another name, in another namespace. It reads
+// only the namespaces outside the files that are small enough to have been moved whole, because that takes a request for each job.
+func findRenamed(ctx context.Context, client *api.Client, file *jobfile.File, keys []model.JobKey, flags *pruneFlags) (renamed []string, _ error) {
+	body, repos, stored := file.BodyWithSources(), file.Repositories(), setOf(keys)
+	created, newJobs, covered, sizes := map[string]int{}, 0, map[string]bool{}, map[string]int{}
+	for i := range body.Jobs {
+		covered[body.Jobs[i].Namespace] = true
+		if repos[i] != nil && !stored[body.Jobs[i].Key()] {
+			created[workOf(&body.Jobs[i])] = i
+			newJobs++
+		}
+	}
+	for _, key := range keys {
+		sizes[key.Namespace]++
+	}
+	others, err := readJobs(ctx, client, slices.DeleteFunc(slices.Clone(keys), func(key model.JobKey) bool {
+		return covered[key.Namespace] || sizes[key.Namespace] > newJobs || slices.Contains(flags.allowCopiesIn, key.Namespace)
+	}))
+	for i := 0; err == nil && i < len(others); i++ {
+		old := others[i].Spec
+		at, alike := created[workOf(old)]
+		if !alike || body.Jobs[at].Name == old.Name {
+			continue
+		}
+		var origin jobfile.Origin
+		origin, _, err = originOf(ctx, client, repos[at], old.Key(), body.Sources[at])
+		if origin == jobfile.Here {
+			renamed = append(renamed, fmt.Sprintf("%s/%s (%s in the files)", old.Namespace, old.Name, body.Jobs[at].Key()))
+		}
+	}
+	return renamed, err
 }
 
 func (s *surplus) reportMoves(found map[jobfile.Origin][]string) error {
@@ -61,8 +99,13 @@ func (s *surplus) reportMoves(found map[jobfile.Origin][]string) error {
 	return nil
 }
 
-func sameWork(a, b model.Task) bool {
-	return a.Name == b.Name && a.Command == b.Command && slices.Equal(a.Args, b.Args)
+// workOf returns a key that is equal for jobs whose tasks have the same names, commands and arguments.
+func workOf(job *model.JobSpec) string {
+	var work [][]string
+	for i := range job.Tasks {
+		work = append(work, append([]string{job.Tasks[i].Name, job.Tasks[i].Command}, job.Tasks[i].Args...))
+	}
+	return string(model.Marshal(work))
 }
 
 // originOf reports where a stored job came from, and whether its file had the same name as that of its namesake. A job
