@@ -118,6 +118,7 @@ func (d *decoder) addCalendar(c *model.WorkCalendar, at hcl.Range, where func(at
 	}
 	if d.register("calendar", c.Key().String(), c, model.MaxCalendars, at) {
 		d.content.Calendars = append(d.content.Calendars, *c)
+		d.calendarBytes[c.Key()] = model.SizeUpTo(c, model.MaxCommandBytes)
 	}
 }
 

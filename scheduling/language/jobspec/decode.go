@@ -67,6 +67,7 @@ func newDecoder(opt Options, work int) *decoder {
 		report:    report,
 		env:       newEnv(report, work),
 	}
+	d.calendarBytes = map[model.JobKey]int{}
 	d.env.noInputs, d.env.memory.limit, d.env.include = opt.NoInputs, opt.Limits.HeldTokens, opt.Include
 	if opt.Limits.HeldTokens == 0 {
 		d.spawn = opt.Go
@@ -104,6 +105,8 @@ type decoder struct {
 	declared  map[string]map[string]hcl.Range // headers of the other objects, by kind and name
 	readFile  func(source, path string) ([]byte, error)
 	dayFiles  map[[2]string]func() (*workdays.File, error) // the files of calendars, by source and path
+	// calendarBytes has the stored size of each calendar so far.
+	calendarBytes map[model.JobKey]int
 
 	spawn          func(func()) // Options.Go
 	limits         Limits

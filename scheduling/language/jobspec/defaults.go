@@ -14,6 +14,9 @@ const (
 	namespaceBlock = "namespace"
 )
 
+// defaultVariableCost is the work of checking and measuring one environment variable of a defaults block.
+const defaultVariableCost = 150
+
 // fileDefaults is the defaults block of a file; the zero value stands for none.
 type fileDefaults struct {
 	model.Defaults
@@ -50,6 +53,9 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 	f := parent.child(block)
 	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap"), StopAfter: f.duration("stop_after")}
 	d.Timeout, d.Env = f.duration("timeout"), f.defaultEnv()
+	if !f.env.charge(len(d.Env)*defaultVariableCost, block.DefRange) {
+		return d, false
+	}
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
 		switch first := owners[inner.Type]; {

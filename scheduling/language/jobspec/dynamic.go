@@ -18,7 +18,7 @@ import (
 const dynamicType = "dynamic"
 
 // turnCost returns the work of one turn of a dynamic block, or of one use of a template, whose text has so many bytes.
-func turnCost(textBytes int) int { return 100 + textBytes }
+func turnCost(textBytes int) int { return max(100+textBytes, 330) }
 
 // expand puts what the dynamic blocks of a body make in their places.
 func (f *fields) expand(body *hclsyntax.Body) *hclsyntax.Body {

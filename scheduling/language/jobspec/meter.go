@@ -34,7 +34,7 @@ const (
 	callFactor  = 4
 	splatFactor = 4
 	// localFactor is charged for a local value of a file, because it stays in memory.
-	localFactor = 3
+	localFactor = 8
 
 	maxValueNodes = 100_000 // elements of one value, those within included
 	maxValueBytes = 1 << 20 // text of one value

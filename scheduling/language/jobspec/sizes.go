@@ -28,14 +28,18 @@ func (d *decoder) countBytes(spec *model.JobSpec, at hcl.Range) (size int, fits 
 		d.refuseLargeJob(at)
 		return size, false
 	}
-	return size, d.addBytes(size, at)
+	calendars := 0 // the schedules get their copies later
+	for i := range spec.Schedules {
+		calendars += d.calendarBytes[model.JobKey{Namespace: spec.Namespace, Name: spec.Schedules[i].CalendarName()}]
+	}
+	return size, d.addBytes(size+calendars, at)
 }
 
 // addBytes adds the stored size of an object to the total, and reports whether that is still within its limit.
 func (d *decoder) addBytes(size int, at hcl.Range) bool {
 	if d.allBytes += size; d.allBytes > model.MaxCommandBytes {
 		d.env.memory.stop(d.report, at, "Too much to apply", "At most %d bytes can be applied at once, and the blocks up to this one take more, "+
-			"including their copies of defaults and templates. Apply them in several parts.", model.MaxCommandBytes)
+			"including their copies of defaults, templates and calendars. Apply them in several parts.", model.MaxCommandBytes)
 	}
 	return d.allBytes <= model.MaxCommandBytes
 }
