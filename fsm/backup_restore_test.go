@@ -385,6 +385,19 @@ func TestIndexesAfterRestore(t *testing.T) {
 	}
 }
 
+func TestARestoreUndoesTheLossOfADelayedRun(t *testing.T) {
+	l := founded(t)
+	l.put(spec("a", 0))
+	older := l.backedUp()
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "delayed", Job: key("a"), NotBefore: l.now.Add(model.Day)})
+	newer := l.backedUp()
+	l.mustRestore(older, model.RestoreOptions{Force: true, CatchUp: true})
+	l.mustRestore(newer, model.RestoreOptions{Force: true, CatchUp: true})
+	if !l.view().Run("delayed").Delayed() {
+		t.Errorf("the run is %+v", l.view().Run("delayed"))
+	}
+}
+
 func TestARestoreRevivesNoCancelledRun(t *testing.T) {
 	l := founded(t)
 	job := spec("a", 0)

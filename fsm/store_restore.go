@@ -514,9 +514,10 @@ func (s *restoration) hasEndedSince(r *model.Run) bool {
 		return false
 	}
 	if own := s.own.Run(r.ID); own != nil {
-		return own.State.Ended() || own.Opened
+		return own.State.Ended() || own.StartedAt != 0
 	}
-	return job.RestoredAt < r.CreatedAt // it has left memory
+	// The run has left memory, unless this cluster has never seen it or an earlier restore has dropped it.
+	return s.result.Index <= s.own.index && cmp.Or(s.own.Settings().Losses, &model.HistoryLosses{}).RestoredAt < r.CreatedAt
 }
 
 // endRun cancels a run and what is left of it. Nothing follows from that, neither a
