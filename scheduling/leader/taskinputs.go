@@ -126,8 +126,8 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 	default:
 		d.Text, err = in.Text("message", in.task.Message)
 		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
-		if v.Settings().Supports(model.FeatureApprovedHosts) {
-			d.Hosts = placement.HostsToApprove(v, run, s.Task)
+		if err == nil && v.Settings().Supports(model.FeatureApprovedHosts) {
+			d.Hosts, err = placement.HostsToApprove(v, run, s.Task)
 		}
 		if model.SizeUpTo(d.Hosts, maxWaitBytes) > maxWaitBytes {
 			err = fmt.Errorf("the hosts of the tasks after this approval take more than %d bytes: split the job, or give its tasks the same constraints", maxWaitBytes)

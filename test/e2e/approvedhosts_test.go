@@ -142,6 +142,22 @@ func TestARunnerHarmsNoOtherRun(t *testing.T) {
 	f.rota("", "", words("status "+first), 0, "succeeded")
 }
 
+func TestAnApprovalWithoutASelectedHostFails(t *testing.T) {
+	t.Parallel()
+	f, words := newHostFarm(t, 1), strings.Fields
+	ask := func(name, more string) string {
+		return fmt.Sprintf("task %q {\n driver = \"approval\"\n timeout = \"1h\"\n %s\n}\n", name, more)
+	}
+	job := "job \"j\" {\n" + ask("first", "") + ask("second", `depends_on = ["first"]`) + "task \"t\" {\n command = \"true\"\n depends_on = [\"second\"]\n}\n}"
+	f.rota("", job, words("apply -"), 0)
+	f.rota("", "", words("node label web1 canary=yes"), 0)
+	id := strings.TrimSpace(f.rota("", "", words("run j -q --node-label canary=yes"), 0).Stdout)
+	f.await("status "+id, "covers: 1 (web1)")
+	f.rota("", "", words("node label web1 canary=no"), 0)
+	f.rota("", "", words("approve "+id), 0)
+	f.await("status "+id, "State failed", "there is no host to approve")
+}
+
 func TestEachTaskKeepsTheHostsOfItsLatestApproval(t *testing.T) {
 	t.Parallel()
 	f, words, dir := newHostFarm(t, 2), strings.Fields, t.TempDir()

@@ -2,6 +2,7 @@ package placement
 
 import (
 	"crypto/sha256"
+	"fmt"
 	"iter"
 	"slices"
 
@@ -13,14 +14,15 @@ import (
 // is about particular hosts: those with per_node, and those that a selection limits. Other tasks may run on any node.
 
 // HostsToApprove returns the hosts that the tasks after an approval can work on, including the tasks of the jobs that they
-// call. It returns nil if none of those tasks is about particular hosts.
-func HostsToApprove(v *fsm.View, run *model.Run, question string) *model.ApprovedHosts {
+// call. It returns nil if none of those tasks is about particular hosts. It fails if a task that needs one of the selected
+// nodes has none, because that task would wait for ever.
+func HostsToApprove(v *fsm.View, run *model.Run, question string) (*model.ApprovedHosts, error) {
 	spec := v.Spec(run)
 	order := model.NewEndings(spec, []string{question})
 	steps := stepsOfTasks(v, spec, func(t *model.Task) bool { return order.Before(t, question) })
 	steps = slices.DeleteFunc(steps, func(s step) bool { return !s.isPerNode() && !run.Selection.Limits(s.job, s.task.Name) })
 	if len(steps) == 0 {
-		return nil
+		return nil, nil
 	}
 	distinct := distinctSteps(slices.Clone(steps))
 	nodes := slices.DeleteFunc(selectedMembers(v, run.Selection.Chosen()), func(n *model.Node) bool { return !suitsAny(distinct, n) })
@@ -32,11 +34,14 @@ func HostsToApprove(v *fsm.View, run *model.Run, question string) *model.Approve
 		excluded[s.fit()] = unsuitedBits(s, nodes)
 	}
 	for _, s := range steps {
+		if !s.isPerNode() && !slices.ContainsFunc(nodes, s.suits) {
+			return nil, fmt.Errorf("none of the %s can run %s now, so there is no host to approve: retry the run when one can", run.Selection.Chosen(), s)
+		}
 		if bits := excluded[s.fit()]; bits != nil {
 			hosts.Excluded[model.StepName(s.job, s.task.Name)] = bits
 		}
 	}
-	return hosts
+	return hosts, nil
 }
 
 // unsuitedBits returns a bit for each node, which is set if the node does not suit a step. It returns nil if all do.

@@ -43,7 +43,10 @@ func (a *API) awaitHosts(r *http.Request, v *fsm.View, run *model.Run, task stri
 		s := v.Shard(run.ID, task, 0)
 		return s == nil || !s.Wait.Is(model.WaitApproval) || s.Wait.Evaluated
 	}
-	if isAsked(v) || placement.HostsToApprove(v, run, task) == nil {
+	if isAsked(v) {
+		return nil
+	}
+	if hosts, err := placement.HostsToApprove(v, run, task); hosts == nil && err == nil {
 		return nil
 	}
 	if asked, err := a.Holds(r, a.Limits.Propose, isAsked); asked || err != nil {
