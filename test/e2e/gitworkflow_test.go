@@ -210,4 +210,8 @@ func TestPruningWithABranchForEachEnvironment(t *testing.T) {
 	b.must("ours", prune+" --allow-copies-in prod; rota delete --namespace prod report")
 	bothPass()
 	wantRefusal("git checkout -q staging; git branch stale-staging; "+edit("staging", "test"), "staging")
+
+	// The default branch does not own a job that is deployed from a branch ahead of it.
+	b.must("ours", "rota delete --namespace staging report; git checkout -q main; git checkout -qb develop; "+edit("www", "deploy")+prune)
+	wantRefusal(edit("shop", "store"), "shop")
 }

@@ -25,7 +25,7 @@ func (r *Repository) belongsToAnotherBranch(ctx context.Context, job model.JobKe
 	if err != nil || moving {
 		return false, err
 	}
-	owned, err := r.defaultBranchDeclares(ctx, job)
+	owned, err := r.defaultBranchDeclares(ctx, job, commit)
 	if err != nil || owned || commit == "" {
 		return owned, err
 	}
@@ -60,9 +60,9 @@ func (r *Repository) branchTip(ctx context.Context) (string, error) {
 	return "HEAD^", nil
 }
 
-// defaultBranchDeclares reports whether the default branch declares a job, both locally and in the remote "origin". Many CI
-// systems do not record which branch is the default, so it falls back to the usual names.
-func (r *Repository) defaultBranchDeclares(ctx context.Context, job model.JobKey) (bool, error) {
+// defaultBranchDeclares reports whether the default branch declares a job, both locally and in the remote "origin", and contains
+// the commit that it was applied from. Many CI systems do not record which branch is the default, so it falls back to the usual names.
+func (r *Repository) defaultBranchDeclares(ctx context.Context, job model.JobKey, commit string) (bool, error) {
 	const remote = "refs/remotes/origin/"
 	recorded, err := r.search(ctx, "symbolic-ref", "--quiet", remote+"HEAD")
 	if err != nil {
@@ -73,7 +73,11 @@ func (r *Repository) defaultBranchDeclares(ctx context.Context, job model.JobKey
 		names = []string{strings.TrimPrefix(recorded, remote)}
 	}
 	for _, name := range names {
-		tips, err := r.branches(ctx, "refs/heads/"+name, remote+name)
+		selection := []string{"refs/heads/" + name, remote + name}
+		if commit != "" {
+			selection = append([]string{"--contains", commit}, selection...)
+		}
+		tips, err := r.branches(ctx, selection...)
 		for _, tip := range tips {
 			declared, err := r.declares(ctx, tip, job)
 			if !declared {

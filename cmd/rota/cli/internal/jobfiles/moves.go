@@ -50,6 +50,9 @@ func (s *surplus) checkMoves(ctx context.Context, client *api.Client, file *jobf
 	return s.reportMoves(found)
 }
 
+// maxDroppedInMove is how many jobs of a namespace may be dropped while the others are moved.
+const maxDroppedInMove = 50
+
 // findRenamed lists the jobs of this repository that a new job of the files replaces under another name, in another namespace. It reads
 // only the namespaces outside the files that are small enough to have been moved whole, because that takes a request for each job.
 func findRenamed(ctx context.Context, client *api.Client, file *jobfile.File, keys []model.JobKey, flags *pruneFlags) (renamed []string, _ error) {
@@ -66,7 +69,7 @@ func findRenamed(ctx context.Context, client *api.Client, file *jobfile.File, ke
 		sizes[key.Namespace]++
 	}
 	others, err := readJobs(ctx, client, slices.DeleteFunc(slices.Clone(keys), func(key model.JobKey) bool {
-		return covered[key.Namespace] || sizes[key.Namespace] > newJobs || slices.Contains(flags.allowCopiesIn, key.Namespace)
+		return covered[key.Namespace] || newJobs == 0 || sizes[key.Namespace] > newJobs+maxDroppedInMove || slices.Contains(flags.allowCopiesIn, key.Namespace)
 	}))
 	for i := 0; err == nil && i < len(others); i++ {
 		old := others[i].Spec
