@@ -37,7 +37,9 @@ export function Source({ id }: TabProps) {
           <>
             {!verified && (
               <Notice tone="info">
-                {t("This source does not define the job by itself, for example because it uses variables or a default has changed.")}
+                {t(
+                  "This source does not define the job by itself, for example because it uses variables or a default has changed.",
+                )}
               </Notice>
             )}
             <Editor label={t("Source")} text={text} />

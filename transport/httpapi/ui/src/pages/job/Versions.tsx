@@ -58,9 +58,7 @@ function Diff({ diff }: { diff: JobDiff }) {
       {rows.length > maxDiffRows && <Empty>{t("and {n} more", { n: rows.length - maxDiffRows })}</Empty>}
       {!diff.verified && (
         <Notice tone="info">
-          {t(
-            "The source of a version does not define the job by itself. The attributes below are the effective settings.",
-          )}
+          {t("The source of a version does not define the job by itself. The attributes below are the effective settings.")}
         </Notice>
       )}
       <Changes changes={diff.changes} />
