@@ -181,7 +181,7 @@ func TestOnlyMaskedValuesAreWritten(t *testing.T) {
 func TestEveryHiddenTextIsClassified(t *testing.T) {
 	removed := []string{"Run.Masked", "Run.OverlapGroup", "RunTask.Items", "RunTask.Masked", "Shard.Offered", "HandlerCall.Result"}
 	harmless := []string{
-		"Run.InheritedZone", "Run.Series", "Run.RepeatedBy", "Run.Renewed", "RunTask.Nodes", "RunTask.Executors", "RunTask.Again", "RunTask.ThrottledIn",
+		"Run.InheritedZone", "Run.Series", "Run.RepeatedBy", "Run.Renewed", "Run.Hosts", "RunTask.Nodes", "RunTask.Executors", "RunTask.Again", "RunTask.ThrottledIn",
 		"Shard.Among", "Shard.App", "Shard.Executor", "Attempt.Void",
 	}
 	for _, row := range []any{model.Run{}, model.RunTask{}, model.Shard{}, model.Attempt{}, model.HandlerCall{}} {

@@ -137,7 +137,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "absent-node-fails", breaks: "a node that becomes absent after the cut fails its task.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/leader/placement/plan.go", `absence := c.whyLeftOut(s)`, `absence := ""`}},
+		edits:   []edit{{"scheduling/leader/placement/plan.go", `cmp.Or(c.whyLeftOut(s), `, `cmp.Or("", `}},
 		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling/leader",
 	},
 	{

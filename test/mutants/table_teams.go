@@ -40,7 +40,7 @@ var teamMutants = []mutant{
 	{
 		name: "selection-ignored", breaks: "a run on selected nodes is placed on all nodes.",
 		promise: "a run stays on the hosts that were chosen for it.",
-		edits:   []edit{{"scheduling/leader/placement/rules.go", `rules == nil || !isLimited(v, run, s)`, `rules == nil || isLimited(v, run, s) || true`}},
+		edits:   []edit{{"scheduling/leader/placement/rules.go", `if isLimited(v, run, s) {`, `if isLimited(v, run, s) && false {`}},
 		test:    "^TestASelectionNarrowsTheNodesOfATask$", in: "./scheduling/leader/placement",
 	},
 	{
@@ -70,7 +70,7 @@ var teamMutants = []mutant{
 	{
 		name: "named-node-omitted", breaks: "a run succeeds without a node that was named for it.",
 		promise: "succeeded means that the work was done.",
-		edits:   []edit{{"scheduling/leader/placement/pernode.go", `c.whyNamedIsLost(s, anyVersion); why != ""`, `c.whyNamedIsLost(s, anyVersion); why == "never"`}},
+		edits:   []edit{{"scheduling/leader/placement/pernode.go", `cmp.Or(c.whyNamedIsLost(s, anyVersion), `, `cmp.Or("", `}},
 		test:    "^TestARunFailsWithoutANamedHost$", in: "./test/e2e",
 	},
 }

@@ -32,6 +32,7 @@ const byReason: Record<string, string> = {
   no_job: "作业 {1} 不存在；请检查名称和命名空间",
   job_changed: "作业 {1} 已不是版本 {2}；请刷新后重试",
   job_in_shadow: "作业 {1} 处于影子模式；请先将它转为正式运行",
+  key_reused: "该幂等键属于另一个不同的请求，因此没有启动运行",
   job_idle: "作业 {1} 已暂停或处于影子模式，只有操作员可以启动它；请联系作业的负责人",
   paused_by_file: "作业 {1} 已被其作业文件暂停，不能设置暂停时长；如需恢复，请删除 paused = true",
   binding_pause: "作业 {1} 处于强制暂停中；管理员可执行 rota resume {5} 结束该暂停",
