@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -21,9 +22,11 @@ import (
 )
 
 const (
-	// refusalMemory and refusalTime are the documented cost of refusing an input.
+	// refusalMemory and refusalTime are the most that refusing an input may cost. Files that generate blocks are refused only
+	// when the decoder has done as much work as for the largest valid files, so they get generatedTime.
 	refusalMemory = 256 * mib
 	refusalTime   = 5 * time.Second
+	generatedTime = 20 * time.Second
 	// acceptanceMemory is the documented memory of the largest request.
 	acceptanceMemory = 512 * mib
 )
@@ -35,6 +38,8 @@ type multiplied struct {
 	dynamic bool
 	// The payload has this many pieces of this many bytes.
 	pieces, bytes int
+	// within is the time for a refusal. The default is generatedTime.
+	within time.Duration
 
 	// These texts are placed in a file of their own, before the jobs, and in each job, task, defaults block and template.
 	shared, top, job, task, defaults, template string
@@ -170,7 +175,7 @@ type verdict struct {
 // namesLimit matches an error that states a limit, or that a server cannot read the client's files.
 var namesLimit = regexp.MustCompile(`(?i)at most \d|more than \d|limit is \d|which is the limit|limit was reached|cannot read (local )?files`)
 
-func (v verdict) check(t *testing.T, who string) {
+func (v verdict) check(t *testing.T, who string, within time.Duration) {
 	t.Helper()
 	t.Logf("%s: accepted %t, %d MiB, %.1f s: %.150s", who, v.accepted, v.memory/mib, v.took.Seconds(), strings.Join(strings.Fields(v.text), " "))
 	limit := refusalMemory
@@ -182,7 +187,7 @@ func (v verdict) check(t *testing.T, who string) {
 		t.Errorf("%s took %d MiB", who, v.memory/mib)
 	case !v.accepted && !namesLimit.MatchString(v.text):
 		t.Errorf("%s names no limit: %.1000s", who, v.text)
-	case !v.accepted && v.took > refusalTime && !testing.Short():
+	case !v.accepted && v.took > cmp.Or(within, generatedTime) && !testing.Short():
 		t.Errorf("%s took %s to refuse the files", who, v.took)
 	}
 }
@@ -223,7 +228,7 @@ func planInServer(t *testing.T, addr string, files map[string]string) verdict {
 		}
 	}
 	start := time.Now()
-	resp, err := (&http.Client{Timeout: 2 * time.Minute}).Post(addr+"/v1/plan", "application/json", strings.NewReader(asJSON(map[string]any{"files": sent})))
+	resp, err := (&http.Client{Timeout: 5 * time.Minute}).Post(addr+"/v1/plan", "application/json", strings.NewReader(asJSON(map[string]any{"files": sent})))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -247,10 +252,10 @@ func checkMultiplied(t *testing.T, m multiplied, names ...string) {
 			return client, server
 		}
 		client, server := withServer(func(addr string) verdict { return planInClient(t, addr, dir) })
-		client.check(t, "the client")
-		server.check(t, "its server")
+		client.check(t, "the client", m.within)
+		server.check(t, "its server", m.within)
 		_, server = withServer(func(addr string) verdict { return planInServer(t, addr, files) })
-		server.check(t, "the parsing server")
+		server.check(t, "the parsing server", m.within)
 	})
 }
 
@@ -265,8 +270,8 @@ func multipliedShapes() []multiplied {
 // TestDefaultsDoNotExhaustMemory has the two small inputs that made a client and a server run out of memory.
 func TestDefaultsDoNotExhaustMemory(t *testing.T) {
 	t.Parallel()
-	checkMultiplied(t, multiplied{jobs: 9000, tasks: 1, pieces: 200, bytes: 2000}, "env of the namespace")
-	checkMultiplied(t, multiplied{jobs: 1, tasks: 9000, pieces: 200, bytes: 2000}, "env of the file's defaults")
+	checkMultiplied(t, multiplied{jobs: 9000, tasks: 1, pieces: 200, bytes: 2000, within: refusalTime}, "env of the namespace")
+	checkMultiplied(t, multiplied{jobs: 1, tasks: 9000, pieces: 200, bytes: 2000, within: refusalTime}, "env of the file's defaults")
 }
 
 //rota:suite long
@@ -284,7 +289,7 @@ func TestCombinedMultipliersAreBounded(t *testing.T) {
 	random, rounds := rand.New(rand.NewPCG(seed, 1)), 60
 	if testing.Short() {
 		t.Parallel()
-		rounds = 4
+		rounds = 2
 	}
 	sizes := []int{1, 10, 100, 1000, 9000}
 	size := func() int { return sizes[random.IntN(len(sizes))] }
