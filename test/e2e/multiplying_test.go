@@ -178,8 +178,8 @@ var namesLimit = regexp.MustCompile(`(?i)at most \d|more than \d|limit is \d|whi
 func (v verdict) check(t *testing.T, who string, within time.Duration) {
 	t.Helper()
 	t.Logf("%s: accepted %t, %d MiB, %.1f s: %.150s", who, v.accepted, v.memory/mib, v.took.Seconds(), strings.Join(strings.Fields(v.text), " "))
-	limit := refusalMemory
-	if testing.Short() { // other tests then compete for the processors, and the collector falls behind
+	limit := refusalMemory + 16*mib // the collector's limit is soft
+	if testing.Short() {            // other tests then compete for the processors, and the collector falls behind
 		limit += refusalMemory / 4
 	}
 	switch {
