@@ -16,7 +16,8 @@ type sizeCounter struct {
 var sizeCounters = sync.Pool{New: func() any { return &sizeCounter{encoder: codec.NewEncoder(nil, Msgpack)} }}
 
 func (c *sizeCounter) add(n int) (int, error) {
-	if c.size += n; c.size > c.limit {
+	c.size += n
+	if c.size > c.limit {
 		return 0, ErrTooLarge
 	}
 	return n, nil

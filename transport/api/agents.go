@@ -120,7 +120,7 @@ func (c *Client) agent(ctx context.Context) (*url.URL, error) {
 	return found, nil
 }
 
-// use selects an agent that has responded. One that is not ready is used only for a while.
+// use selects an agent that has responded. An agent that is not ready is used only for a limited time.
 func (a *agents) use(u *url.URL, ready bool) {
 	if ready {
 		a.chosen.Store(u)

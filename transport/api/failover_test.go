@@ -98,7 +98,8 @@ func TestReadsLeaveAFailedAgent(t *testing.T) {
 		}, resumed},
 		"events": {func(ctx context.Context, c *api.Client) (kinds string) {
 			for e := range c.Events(ctx, 0) {
-				if kinds += e.Kind; len(kinds) == len("onetwo") {
+				kinds += e.Kind
+				if len(kinds) == len("onetwo") {
 					break
 				}
 			}

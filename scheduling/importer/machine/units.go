@@ -93,7 +93,7 @@ func (m *Machine) unit(name string, dirs []string) ([]draft.File, error) {
 	return nil, fmt.Errorf("%s: %w", path.Join(dirs[0], name), fs.ErrNotExist)
 }
 
-// dependencies returns a drop-in for each folder in which "systemctl enable" has linked other units to a unit, because
+// dependencies returns a drop-in for each directory in which "systemctl enable" has linked other units to a unit, because
 // they name it in WantedBy, RequiredBy or UpheldBy.
 func (m *Machine) dependencies(unit string, dirs []string) (files []draft.File, err error) {
 	for _, dir := range dirs {

@@ -52,8 +52,8 @@ func newLibrary(files []draft.File) *library {
 	return l
 }
 
-// DependencyKeys returns the settings with which a unit starts other units. The links in a folder such as a.service.wants
-// have the same effect, and [Read] takes a file with the name of that folder as a drop-in.
+// DependencyKeys returns the settings with which a unit starts other units. The links in a directory such as a.service.wants
+// have the same effect, and [Read] takes a file with the name of that directory as a drop-in.
 func DependencyKeys() []string { return []string{"Wants", "Requires", "Upholds"} }
 
 // addDropIn adds a drop-in, unless an earlier one has its name.

@@ -37,7 +37,8 @@ func (d *decoder) countBytes(spec *model.JobSpec, at hcl.Range) (size int, fits 
 
 // addBytes adds the stored size of an object to the total, and reports whether that is still within its limit.
 func (d *decoder) addBytes(size int, at hcl.Range) bool {
-	if d.allBytes += size; d.allBytes > model.MaxCommandBytes {
+	d.allBytes += size
+	if d.allBytes > model.MaxCommandBytes {
 		d.env.memory.stop(d.report, at, "Too much to apply", "At most %d bytes can be applied at once, and the blocks up to this one take more, "+
 			"including their copies of defaults, templates and calendars. Apply them in several parts.", model.MaxCommandBytes)
 	}

@@ -87,7 +87,8 @@ func withCallers(v *fsm.View, run *model.Run, task string) iter.Seq2[*model.Run,
 func approvalOf(v *fsm.View, run *model.Run, task string) approval {
 	found := approval{job: run.Job, task: task}
 	for run, task := range withCallers(v, run, task) {
-		if found.lists = latestApprovals(v, run, task); found.lists != nil {
+		found.lists = latestApprovals(v, run, task)
+		if found.lists != nil {
 			break
 		}
 	}

@@ -15,7 +15,7 @@ const maxBranches = 50
 // job has an empty namespace if its text names none. commit is the one that it was applied from, or "".
 //
 // It is not enough that another branch declares the job, because every branch that was forked before a move does. That
-// branch must also be the default branch, or the one that introduced the job and from which it was applied.
+// branch must also be the default branch, or the branch that introduced the job and from which it was applied.
 func (r *Repository) belongsToAnotherBranch(ctx context.Context, job model.JobKey, commit string) (bool, error) {
 	tip, err := r.branchTip(ctx)
 	if err != nil {
